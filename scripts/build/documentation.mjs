@@ -37,11 +37,12 @@ const MENU = {
   Reference: {
     "command-line.md": "CLI",
     "input-formats.md": "Input formats",
-    "report-rules.md": "Reports",
+    "report-reference.md": "Reports",
     "cloudformation.md": "CloudFormation and CDK",
     "api.md": "API",
     "rules.md": "Rules",
-    "causes.md": "Kinds of differences",
+    "differences.md": "Kinds of differences",
+    "diagnostics.md": "Diagnostics",
     "benchmarks.md": "Accuracy and speed",
     "upgrading.md": "Upgrading",
   },
@@ -49,6 +50,8 @@ const MENU = {
 
 /** Former pages and sections, with their addresses now. A section that is not listed follows its page. */
 const MOVED = {
+  "causes.md": "differences.md",
+  "report-rules.md": "report-reference.md",
   "plan-text.md": "input-formats.md#terraform-plan-text",
   "plan-text.md#gates": "gates.md#exit-codes",
   "plan-text.md#what-json-adds": "input-formats.md#what-json-adds",
@@ -66,7 +69,8 @@ const MOVED = {
   "reports.md#comparing-two-documents": "old-and-new.md#verdicts",
   "cloudformation.md#javascript": "api.md#options",
   "upgrading.md#upgrading-from-040": "upgrading.md#upgrading-to-050",
-  "upgrading.md#early-builds-of-010": "upgrading.md#versions-without-compareplans",
+  "upgrading.md#early-builds-of-010": "upgrading.md#deprecated-names",
+  "upgrading.md#versions-without-compareplans": "upgrading.md#deprecated-names",
 };
 
 export const PAGES = Object.fromEntries(Object.values(MENU).flatMap(Object.entries));

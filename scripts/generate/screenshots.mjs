@@ -47,7 +47,7 @@ const STATES = {
   export: (page) => click(page, "Generate diff()", "pre.preview"),
   "plan-tab": (page) => click(page, "Plan", "#plan-field"),
   docs: async (page) => {
-    await page.goto(`${page.url()}docs/causes.html`);
+    await page.goto(`${page.url()}docs/differences.html`);
     await page.locator(".example").first().scrollIntoViewIfNeeded();
     await page.locator(".pair .verdict").first().waitFor();
   },

@@ -67,7 +67,7 @@ plan_fields! {
         /// The changing resources that directly cause the action, nearest first. At most 20.
         parents(parents): Vec<Link> = ReviewedPlan::parent_links;
         /// Whether the plan destroys the object, and the recommended moves are predicted to keep it.
-        avoided_by_moves(is_avoided_by_moves): bool = |plan, id| plan.is_avoided_by_moves(id);
+        avoided_by_moves(is_avoided_by_moves): bool = ReviewedPlan::is_avoided_by_moves;
         /// The security settings and safeguards that the action sets or changes, those that it may weaken first. At most 20.
         security_changes(security_changes): Vec<SecurityChange> = |plan, id| plan.analysis(id).security.clone();
         /// The other half of a new revision or of a swap. Null for a rename, which its cause describes.

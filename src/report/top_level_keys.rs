@@ -30,6 +30,7 @@ pub struct PairKeys {
 
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 struct TopLevelKey {
     path: String,
     is_in_old: bool,

@@ -124,7 +124,7 @@ const REPLACE = { verdict: { action: "replace" } };
 const YAML = { old: given("old.yaml"), new: given("new.yaml"), rules: given("rules.yaml") };
 const REMOVED_KEY = `old='{"a":1,"b":2}' new='{"a":1}'`;
 
-describe.each(["e588486", "2a6c3e32", "579668c5", "146220ea"])("release %s", (release) => {
+describe.each(["e588486", "2a6c3e32", "579668c5", "146220ea", "da116776"])("release %s", (release) => {
   const saved = (name: string) => slotted({ report: fixture(`${release}/${name}-report.json`) });
   const links: Record<string, string> = JSON.parse(fixture(`${release}/links.json`));
 
@@ -167,6 +167,13 @@ test.each([
 test("frame: plan text", async () => {
   expect(await frameAnswer({ plan: given("plan.txt") })).toMatchObject({
     verdict: { format: "terraform-text" },
+  });
+});
+
+test.each(["insertion", "inferred"])("release da116776, element: saved %s report", async (name) => {
+  const report = fixture(`da116776/${name}-report.json`);
+  expect(await hostVerdict({ body: slotted({ report }) })).toMatchObject({
+    format: JSON.parse(report).format,
   });
 });
 

@@ -1,17 +1,19 @@
-//! The files made from the catalogue: data of the npm package, a schema for editors, and the reference page.
+//! The generated files: data of the npm package, a schema for editors, and the reference pages for rules and diagnostics.
 
+use json_diff::diagnostic::Code;
 use serde_json::{Value, json};
 use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
 use whyreplace::schema::{Family, WordDescription};
 
-/// The files generated from the catalog, with their expected contents.
-fn made() -> [(&'static str, String); 3] {
+/// The files generated from the sources, with their expected contents.
+fn made() -> [(&'static str, String); 4] {
     [
         ("js/generated/catalogue.ts", typescript()),
         ("js/generated/rules.schema.json", schema()),
         ("docs/rules.md", reference()),
+        ("docs/diagnostics.md", diagnostics()),
     ]
 }
 
@@ -241,4 +243,42 @@ fn cells(word: &WordDescription) -> Vec<String> {
     }
     let keyword = format!("<a id=\"{0}\"></a>`{0}`", word.name);
     vec![keyword, effect, word.safe.to_owned(), word.unsafe_when.to_owned()]
+}
+
+const DIAGNOSTICS_INTRODUCTION: &str = "\
+<!-- Generated from json-diff/src/diagnostic.rs by `UPDATE=1 cargo test --test core generated`. Do not edit. -->
+
+# Diagnostics
+
+Each entry of a report's `diagnostics` has one of these codes, a `severity` and a `message`. Its `range` locates it in the input, if it has a place.
+In scripts, test the code: messages can change. For those that stop a gate, [exit codes](gates.md#exit-codes) has the solutions.
+
+| Code | Severity | Meaning |
+|---|---|---|
+";
+
+/// A table of the codes, with the documentation comment of each.
+fn diagnostics() -> String {
+    let source = fs::read_to_string("json-diff/src/diagnostic.rs").unwrap();
+    let (_, declarations) = source.split_once("\ncodes! {\n").unwrap();
+
+    let mut rows = Vec::new();
+    let mut comment = Vec::new();
+    for line in declarations.lines().take_while(|line| *line != "}").map(str::trim) {
+        if let Some(text) = line.strip_prefix("/// ") {
+            comment.push(text);
+        } else if let [_, code, severity] = line.trim_end_matches(';').split(' ').collect::<Vec<_>>()[..] {
+            rows.push(format!(
+                "| `{}` | {} | {} |\n",
+                code.trim_matches('"'),
+                severity.to_lowercase(),
+                comment.join(" ")
+            ));
+            comment.clear();
+        }
+    }
+
+    assert_eq!(rows.len(), Code::ALL.len());
+    rows.sort();
+    DIAGNOSTICS_INTRODUCTION.to_owned() + &rows.concat()
 }

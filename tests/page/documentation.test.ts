@@ -16,8 +16,8 @@ const site = await Site.open(join(pageFolder, "docs"));
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, "..", "..", path), "utf8");
 
-/** Each section of docs/causes.md: its cause, and the parts of its example by name. */
-const CAUSES = [...read("docs/causes.md").matchAll(/^### .+\n\n`(.+?)`[\s\S]*?```jsonc\n([^`]+)/gm)].map(
+/** Each section of docs/differences.md: its cause, and the parts of its example by name. */
+const CAUSES = [...read("docs/differences.md").matchAll(/^### .+\n\n`(.+?)`[\s\S]*?```jsonc\n([^`]+)/gm)].map(
   ([, cause = "", example = ""]) => {
     const entries = [...example.matchAll(/^\/\/ (\w+)\s(.+)/gm)].map(([, name, text]) => [name, text]);
     const parts: Record<string, string> = Object.fromEntries(entries);
@@ -205,7 +205,7 @@ describe("the site", () => {
     site.requests.length = 0;
     await page.goto(`${site.url}javascript.html`);
     expect(site.requests.join()).not.toContain("element.js");
-    await page.goto(`${site.url}causes.html`);
+    await page.goto(`${site.url}differences.html`);
     const [first, last] = [page.locator(".example").first(), page.locator(".example").last()];
     await expect
       .poll(() => first.locator(".class").allInnerTexts())
@@ -240,7 +240,7 @@ describe("the site", () => {
   test("a live example is a table beside its editors on a wide screen", async () => {
     const { page } = await site.tab();
     await page.setViewportSize({ width: 1440, height: 900 });
-    await page.goto(`${site.url}causes.html`);
+    await page.goto(`${site.url}differences.html`);
     const example = page.locator(".example").first();
     const row = example.locator("tbody.row > tr").first();
     expect(await row.evaluate((row) => getComputedStyle(row).display)).toBe("table-row");

@@ -46,7 +46,7 @@ describe("the page, before the module has loaded,", () => {
     return { shown, page: shown.page, release };
   }
 
-  test.each(["index.html", "docs/index.html", "docs/causes.html", "docs/old-and-new.html"])(
+  test.each(["index.html", "docs/index.html", "docs/differences.html", "docs/old-and-new.html"])(
     "shows the same result as the worker: %s",
     { tags: "feature" },
     async (file) => {

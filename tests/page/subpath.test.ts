@@ -36,8 +36,8 @@ test("the manual searches, and runs its examples", async () => {
   const { page } = await site.tab();
   await page.goto(`${base}docs/`);
   await page.getByRole("searchbox").fill("type mismatch");
-  await page.locator('search a[href^="causes.html"]').first().click();
-  await page.waitForURL(`${base}docs/causes.html*`);
+  await page.locator('search a[href^="differences.html"]').first().click();
+  await page.waitForURL(`${base}docs/differences.html*`);
   const example = page.locator(".example").first();
   await example.scrollIntoViewIfNeeded();
   await expect.poll(() => example.locator(".class").allInnerTexts()).toContain("Type mismatch");

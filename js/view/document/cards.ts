@@ -21,7 +21,7 @@ import { mayWeaken } from "../plan/resource/security.js";
 import { code, nonEmpty, plainText, rich } from "../rich-text.js";
 import type { AdviceView, CascadeView, ChangeView, RichText } from "../types.js";
 import { diffOf } from "../values/attributes.js";
-import { compareNames, type Sections, sectionsOf, totalsLabel } from "./contents.js";
+import { compareNames, type SectionNames, sectionsOf, totalsLabel } from "./contents.js";
 import { driftRow, groupSlots, outputRow, resourceRow } from "./rows.js";
 import type { CardKind, CardPart, CardView, RowSlot, RowView } from "./types.js";
 
@@ -38,7 +38,7 @@ interface SharedCard {
 export class StackCards {
   readonly drift: DriftSelection;
   /** Empty for a short plan. */
-  readonly sections: Sections;
+  readonly sections: SectionNames;
 
   readonly #options: ChangeOptions;
   readonly #groups: ChangeGroup[];

@@ -4,7 +4,7 @@ import type { Resource } from "../../model/report.js";
 import { countBy, groupBy, truncate } from "../../text/collections.js";
 import { addressParts, INSTANCE_KEY, isUrn, modulesOf } from "../../text/names.js";
 import { headlineTotals } from "../plan/summary/totals.js";
-import type { ContentsView, SectionView } from "./types.js";
+import type { ContentsLine, ContentsView } from "./types.js";
 
 /** A plan with fewer changes has no sections. */
 const MIN_CHANGES = 20;
@@ -13,10 +13,10 @@ const MAX_LISTED_SECTIONS = 100;
 const PROVIDER_PREFIX = /^[^_:]+(?:_|::?)/;
 
 /** The name of each change's section. It is empty at the top level. */
-export type Sections = ReadonlyMap<Resource, string>;
+export type SectionNames = ReadonlyMap<Resource, string>;
 
 /** Skips the levels that all changes share, so that a plan inside one module is divided by its submodules. */
-export function sectionsOf(changes: readonly Resource[]): Sections {
+export function sectionsOf(changes: readonly Resource[]): SectionNames {
   if (changes.length < MIN_CHANGES) return new Map();
 
   const paths = changes.map(containersOf);
@@ -41,17 +41,17 @@ function containersOf({ address, constructName }: Resource): string[] {
 
 export const compareNames = (a: string, b: string): number => Number(a > b) - Number(a < b);
 
-export function contentsOf(sections: Sections): ContentsView | null {
+export function contentsOf(sections: SectionNames): ContentsView | null {
   if (sections.size === 0) return null;
 
   const changes = [...sections.keys()];
   const prefix = commonProvider(changes);
   const byName = [...groupBy(changes, (change) => sections.get(change) ?? "")];
   byName.sort(([a], [b]) => compareNames(a, b));
-  return truncate(byName, MAX_LISTED_SECTIONS, ([name, resources]) => sectionView(name, resources, prefix));
+  return truncate(byName, MAX_LISTED_SECTIONS, ([name, resources]) => contentsLine(name, resources, prefix));
 }
 
-function sectionView(name: string, resources: readonly Resource[], prefix: string): SectionView {
+function contentsLine(name: string, resources: readonly Resource[], prefix: string): ContentsLine {
   const byType = [...groupBy(resources, ({ type }) => type)].sort(([a], [b]) => compareNames(a, b));
   return {
     name,

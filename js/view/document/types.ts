@@ -44,9 +44,9 @@ export const CARD_KINDS = [
 export type CardKind = (typeof CARD_KINDS)[number];
 
 /** The contents of a long plan. A plan without modules has one section. */
-export type ContentsView = Truncated<SectionView>;
+export type ContentsView = Truncated<ContentsLine>;
 
-export interface SectionView {
+export interface ContentsLine {
   /** A module, construct or component. Empty at the top level. */
   name: string;
   totals: string;

@@ -73,6 +73,7 @@ pub fn visible_part(path: &Path, plan_metadata: &PlanMetadata) -> Path {
 
 /// Orders the decisions inside a hidden value. An earlier field outweighs all later ones.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
+#[expect(clippy::struct_excessive_bools, reason = "a sort key")]
 struct DecisionStrength {
     is_real: bool,
     is_masked: bool,

@@ -91,12 +91,8 @@ fn conditional_warning(output: &str) -> Problem {
 /// Collects the calls that read another stack whenever `value` is deployed. One inside `Fn::If` may not.
 pub fn collect_imports(value: &Expr, found: &mut Vec<Expr>) {
     match value {
-        Expr::Call(function, ..) if function == "Fn::If" => {}
-        Expr::Call(function, ..) if reads_stack(function) => {
-            if !found.contains(value) {
-                found.push(value.clone());
-            }
-        }
+        Expr::Call(function, ..) if function == "Fn::If" || found.contains(value) => {}
+        Expr::Call(function, ..) if reads_stack(function) => found.push(value.clone()),
         Expr::Call(_, argument, _) => collect_imports(argument, found),
         Expr::List(items) | Expr::Concat(items) => items.iter().for_each(|item| collect_imports(item, found)),
         Expr::Map(fields) => fields.values().for_each(|field| collect_imports(field, found)),

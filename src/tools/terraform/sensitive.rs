@@ -91,7 +91,7 @@ fn follow(path: &Path, own: Cursor, other: Cursor) -> Vec<Path> {
             continue;
         };
 
-        match placement(secret, *index as usize, list, &partners) {
+        match placement(secret, usize::try_from(*index).unwrap_or(usize::MAX), list, &partners) {
             Placement::Stays => {
                 partners =
                     partners.iter().filter_map(|each| value_at(*each, std::slice::from_ref(step))).collect();

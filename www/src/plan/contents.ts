@@ -1,7 +1,7 @@
 // The contents of a long plan: one line for each section, with a link to the resources of each type.
 
 import { html } from "lit";
-import type { ContentsView, SectionView } from "#package/view/document/types.js";
+import type { ContentsLine, ContentsView } from "#package/view/document/types.js";
 import type { View } from "../ui/text.js";
 import { breakableAtDots, number, omitted, showIf, userText } from "../ui/text.js";
 import type { PlanController } from "./controller.js";
@@ -16,7 +16,7 @@ export function contentsView(plan: PlanController, contents: ContentsView, hasCa
   </details>`;
 }
 
-function sectionLine(plan: PlanController, { name, totals, types }: SectionView, isOnly: boolean): View {
+function sectionLine(plan: PlanController, { name, totals, types }: ContentsLine, isOnly: boolean): View {
   const all = types.flatMap(({ ids }) => ids);
   const topLevel = isOnly ? "By type" : "Top level";
   const links = types.map(

@@ -10,7 +10,7 @@ const SEARCHED =
 const MAX_RANGES = 5_000;
 
 /** A text node, and where its text starts in that of its element. */
-interface TextPart {
+interface NodeOffset {
   node: Node;
   start: number;
 }
@@ -56,7 +56,7 @@ export class SearchHighlights implements ReactiveController {
 
 /** A match can span several nodes, because addresses have line-break hints and values have marks. */
 function* rangesIn(element: Element, words: readonly string[]): Generator<StaticRange> {
-  const parts: TextPart[] = [];
+  const parts: NodeOffset[] = [];
   let text = "";
   const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {
@@ -72,7 +72,7 @@ function* rangesIn(element: Element, words: readonly string[]): Generator<Static
   }
 }
 
-function rangeOf(parts: readonly TextPart[], from: number, to: number): StaticRange[] {
+function rangeOf(parts: readonly NodeOffset[], from: number, to: number): StaticRange[] {
   const first = parts.filter(({ start }) => start <= from).at(-1);
   const last = parts.filter(({ start }) => start < to).at(-1);
   if (first === undefined || last === undefined) return [];

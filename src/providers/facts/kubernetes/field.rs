@@ -106,7 +106,7 @@ impl AddedValues {
             match applied.get(&key) {
                 None if !is_in_manifest => self.add_if(member, true),
                 Some(inner) if member.manifest.is_some_and(Cursor::is_map) => {
-                    self.add_unapplied_keys(member, inner)
+                    self.add_unapplied_keys(member, inner);
                 }
                 _ => {}
             }

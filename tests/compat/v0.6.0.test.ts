@@ -1,0 +1,102 @@
+// Programs and stored data that are new in release da116776 (0.6.0).
+/** @module-tag smoke */
+
+import { describe, expect, test } from "vitest";
+import { facts } from "whyreplace/provider-facts";
+import { api, cli, fixture, lostFields, missingNames, require } from "./support.js";
+
+const { compare, review } = api;
+const saved = (name: string) => JSON.parse(fixture(`da116776/${name}.json`));
+const plan = (name: string) => review(fixture(`146220ea/${name}-plan.json`), { facts });
+
+/** Advice, evidence and assessments may be corrected, and rows regrouped, so they may also disappear. */
+const JUDGMENTS =
+  /\.(fixes|fix|diagnostics|notes|evidence|suggestion|atStake|because|reasons|securityChanges|withRules|sources|rows|successorRows)$/;
+
+test.each(
+  Object.entries({
+    exports: Object.keys(api),
+    subpaths: Object.keys(require("whyreplace/package.json").exports),
+    words: api.catalogue().map(({ name }) => name),
+  }),
+)("public names: %s", (kind, current) => expect(missingNames(saved("surface")[kind], current)).toEqual([]));
+
+test("rows and objectName of a plan", () => {
+  const [ledger] = plan("gate").resources;
+  const row = ledger?.rows?.find(({ path }) => path === "storage_encrypted");
+
+  expect(ledger?.objectName).toBe("ledger");
+  expect(row).toMatchObject({ old: { text: "false" }, new: { text: "true" }, forcesReplace: true });
+  const fields = ["label", "kind", "class", "cause", "reallyChanges", "evidence", "computed"];
+  expect(missingNames(fields, Object.keys(row ?? {}))).toEqual([]);
+});
+
+test("successorRows", () => {
+  expect(plan("insertion").resources.flatMap(({ successorRows }) => successorRows ?? [])).not.toEqual([]);
+});
+
+test("rows and effects of two documents", () => {
+  const side = (port: unknown, size: number) => ({
+    listeners: [
+      { name: "a", port },
+      { name: "b", port: 2 },
+    ],
+    size,
+  });
+  const { rows } = compare(side("1", 1), side(1, 2), { rules: { "*": { listeners: "immutable" } } });
+
+  expect(rows).toMatchObject([
+    {
+      path: "listeners[0].port",
+      label: expect.stringContaining('"a"'),
+      effect: { verdict: "replace", certainty: "definite" },
+    },
+    { path: "size", effect: { verdict: "update", certainty: "definite" } },
+  ]);
+});
+
+test.each([
+  ["10Gi", "20Gi", "update"],
+  ["20Gi", "10Gi", "replace"],
+])("costs on normalized values: %s to %s", (old, now, action) => {
+  const rules = { "*": { size: ["quantity", "increase-only"] } } as const;
+  expect(compare({ size: old }, { size: now }, { rules }).verdict.action).toBe(action);
+});
+
+test.each([
+  ["random_id", { byte_length: 4 }, { byte_length: 8 }],
+  ["awscc_s3_bucket", { bucket_name: "a" }, { bucket_name: "b" }],
+])("facts: %s", (type, old, now) => {
+  expect(compare(old, now, { type, facts }).conclusion.expected.action).toBe("replace");
+});
+
+test("link option typeInference", async () => {
+  const fragment = await api.toFragment({ old: "{}", new: "{}", options: { typeInference: false } });
+  expect(await api.fromFragment(fragment)).toMatchObject({ options: { typeInference: false } });
+});
+
+// In arguments, `@` is the input directory of e588486, and `%` that of 146220ea.
+describe.each([
+  ["stacks", "@stacks", "staging/db"],
+  ["text", "@plan.txt", "aws_db_instance.ledger"],
+  ["templates", "@template-old.yaml @template-new.yaml", "Carts"],
+  ["pair", "@old.yaml @new.yaml --type topic --rules @rules.yaml", "policy"],
+  ["insertion", "%insertion-plan.json", "3389"],
+  ["inferred", "%function-old.json %function-new.json", "aws_lambda_function"],
+])("the %s report", (name, args, shown) => {
+  const report = saved(`${name}-report`);
+
+  test("keeps its --json fields", () => {
+    const located = args.replaceAll("@", "../e588486/input/").replaceAll("%", "../146220ea/");
+    expect(lostFields(report, JSON.parse(cli(`${located} --json`).stdout), JUDGMENTS)).toEqual([]);
+  });
+
+  test("opens in every output", () => {
+    const outputs = [
+      api.toText(report),
+      api.toMarkdown(report),
+      cli(`../da116776/${name}-report.json`).stdout,
+    ];
+    for (const output of outputs) expect(output).toContain(shown);
+  });
+});
