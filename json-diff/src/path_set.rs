@@ -316,7 +316,7 @@ impl PatternSet {
 }
 
 /// The value that a path descends into.
-pub struct InnerValue {
+pub struct NestedValue {
     /// The containing document.
     pub document: Rc<Document>,
     /// The value whose elements or members come next.
@@ -326,7 +326,7 @@ pub struct InnerValue {
 }
 
 /// Resolves the value to descend into, given the patterns that reach it.
-pub type OpenValue<'a> = &'a dyn Fn(&Rc<Document>, NodeId, &[u32]) -> Option<InnerValue>;
+pub type OpenValue<'a> = &'a dyn Fn(&Rc<Document>, NodeId, &[u32]) -> Option<NestedValue>;
 
 /// Visits only the descendants of `value` that patterns reach, excluding `value` itself.
 /// `look_into` unwraps secrets and embedded documents.
@@ -343,7 +343,7 @@ pub fn reach(
         if !patterns.lead_inside(&level) {
             continue;
         }
-        let Some(InnerValue { document, node, is_one }) = look_into(&document, value, &level) else {
+        let Some(NestedValue { document, node, is_one }) = look_into(&document, value, &level) else {
             continue;
         };
 

@@ -36,7 +36,7 @@ pub use analysis::spelling::respelled_keys;
 pub use causes::{is_written_in, replaced_words, traced_argument};
 pub use graph::affects::is_change;
 pub use id::{ChangeId, with_ids};
-pub use renames::{Counterpart, MoveKind, MoveSet};
+pub use renames::{MatchedChange, MoveKind, MoveSet};
 pub use set::PlanSet;
 pub use summary::summary;
 pub use values::computed::is_derived;

@@ -5,7 +5,7 @@ use crate::diagnostics::diagnostics;
 use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, SegmentStatus};
 use crate::plan::id::{ChangeId, with_ids};
 use crate::report::RuleUsage;
-use crate::schema::{Action, Diagnostic, Format, Input, Resource, Severity, Stack};
+use crate::schema::{Action, Diagnostic, Input, Resource, Severity, Stack};
 use crate::secrets::redacted_problems;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::sort::Gather;
@@ -52,7 +52,8 @@ impl ReviewedPlan {
         }
 
         // A tool's rule table covers all its types, whichever this plan has.
-        let are_lists = plans.iter().all(|plan| plan.inputs.plan.format == Format::Pairs);
+        let are_lists =
+            plans.iter().all(|plan| plan.changes().iter().all(|change| change.tool.borrows_types));
         let used_names = if are_lists { None } else { Some(&names) };
         first.inputs.rules.diagnostics(used_names, &needing_rules, mistakes)
     }

@@ -12,7 +12,7 @@ use crate::rules::{Rules, Scope, Word};
 use crate::schema::MaskReason;
 use crate::secret_names::{NameKind, is_secret_name};
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
-use json_diff::path_set::{self, InnerValue, PatternSet};
+use json_diff::path_set::{self, NestedValue, PatternSet};
 use json_diff::pulumi_value::{self, Opened};
 use std::borrow::Cow;
 use std::cell::LazyCell;
@@ -64,7 +64,7 @@ impl SecretTexts {
             return self.add_all(document, root);
         }
         let itself = |document: &Rc<Document>, node, _: &[u32]| {
-            Some(InnerValue { document: Rc::clone(document), node, is_one: false })
+            Some(NestedValue { document: Rc::clone(document), node, is_one: false })
         };
         path_set::reach(trie, document, root, trie.root(), &itself, &mut |document, node, level| {
             if trie.ending_at(level).next().is_some() {

@@ -8,21 +8,25 @@ use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
 
 #[derive(Clone)]
-pub struct Assignment {
+pub struct AssignedValue {
     pub path: Path,
     pub form: PropertyForm,
 }
 
-impl Assignment {
-    fn of_start(path: &Path, length: usize, form: PropertyForm) -> Assignment {
-        Assignment { path: Path(path.0.iter().take(length.max(1)).cloned().collect()), form }
+impl AssignedValue {
+    fn of_start(path: &Path, length: usize, form: PropertyForm) -> AssignedValue {
+        AssignedValue { path: Path(path.0.iter().take(length.max(1)).cloned().collect()), form }
     }
 }
 
 /// Returns the smallest assignable value around a difference, or the difference itself if that value cannot be copied whole.
-pub fn assignment(changed: &ChangedAttributes, path: &Path, can_copy: &dyn Fn(&Path) -> bool) -> Assignment {
+pub fn assignment(
+    changed: &ChangedAttributes,
+    path: &Path,
+    can_copy: &dyn Fn(&Path) -> bool,
+) -> AssignedValue {
     let whole = enclosing_value(changed, path);
-    let member = Assignment { path: path.clone(), form: PropertyForm::Member };
+    let member = AssignedValue { path: path.clone(), form: PropertyForm::Member };
     if adds_map_entry(changed, path, &whole) {
         return member;
     }
@@ -38,7 +42,7 @@ pub fn assignment(changed: &ChangedAttributes, path: &Path, can_copy: &dyn Fn(&P
     if cannot_copy { member } else { whole }
 }
 
-fn enclosing_value(changed: &ChangedAttributes, path: &Path) -> Assignment {
+fn enclosing_value(changed: &ChangedAttributes, path: &Path) -> AssignedValue {
     let key_count = path.0.iter().take_while(|step| matches!(step, Step::Key(_))).count();
     let length = match changed.change.tool.syntax {
         ConfigSyntax::Blocks => return block_assignment(changed.change, &changed.reviewed, path),
@@ -46,11 +50,11 @@ fn enclosing_value(changed: &ChangedAttributes, path: &Path) -> Assignment {
         ConfigSyntax::Yaml | ConfigSyntax::Program => key_count,
         ConfigSyntax::Unknown => 1,
     };
-    Assignment::of_start(path, length, PropertyForm::Attribute)
+    AssignedValue::of_start(path, length, PropertyForm::Attribute)
 }
 
 /// An update that adds one map entry is undone by editing only that entry.
-fn adds_map_entry(changed: &ChangedAttributes, path: &Path, whole: &Assignment) -> bool {
+fn adds_map_entry(changed: &ChangedAttributes, path: &Path, whole: &AssignedValue) -> bool {
     let documents = &changed.reviewed.documents;
     let is_map_entry = changed.change.tool.syntax == ConfigSyntax::Blocks
         && whole.form == PropertyForm::Attribute
@@ -70,19 +74,19 @@ fn has_reference(changed: &ChangedAttributes, value: &Path) -> bool {
 }
 
 /// The first attribute along a path, or else the innermost block.
-fn block_assignment(change: &ResourceChange, reviewed: &ReviewedResource, path: &Path) -> Assignment {
+fn block_assignment(change: &ResourceChange, reviewed: &ReviewedResource, path: &Path) -> AssignedValue {
     if ATTRIBUTES.is_untyped(&change.r#type, &path.first_name()) {
-        return Assignment::of_start(path, 1, PropertyForm::Untyped);
+        return AssignedValue::of_start(path, 1, PropertyForm::Untyped);
     }
 
     let mut block_length = 1;
     for length in (1..=path.0.len()).filter(|length| matches!(path.0[length - 1], Step::Key(_))) {
         if !is_block(change, reviewed, &path.0[..length]) {
-            return Assignment::of_start(path, length, PropertyForm::Attribute);
+            return AssignedValue::of_start(path, length, PropertyForm::Attribute);
         }
         block_length = length;
     }
-    Assignment::of_start(path, block_length, PropertyForm::Block)
+    AssignedValue::of_start(path, block_length, PropertyForm::Block)
 }
 
 fn is_block(change: &ResourceChange, reviewed: &ReviewedResource, steps: &[Step]) -> bool {

@@ -13,7 +13,7 @@ use super::situation::{Edit, InnerValue};
 use crate::model::{ATTRIBUTES, ResourceChange, is_zero};
 use crate::report::AssessedDifference;
 use crate::schema::{ChangeKind, DiffRow, FixedProperty, PropertyForm, ShownValue};
-use assignment::{Assignment, assignment};
+use assignment::{AssignedValue, assignment};
 use current_value::{current_value, fits_in_sentence, has_unchanged_parts, is_digest, was_omitted};
 use json_diff::json::NodeKind;
 use json_diff::path::{Path, Step};
@@ -82,12 +82,12 @@ impl Restoration<'_> {
     }
 
     /// The values to assign, without repetitions and without those inside another.
-    fn assignments(&self, paths: &[Path]) -> Vec<Assignment> {
+    fn assignments(&self, paths: &[Path]) -> Vec<AssignedValue> {
         let can_copy = |path: &Path| self.value_at(path).is_some();
-        let all: Vec<Assignment> =
+        let all: Vec<AssignedValue> =
             paths.iter().map(|path| assignment(self.selected.changed, path, &can_copy)).collect();
 
-        let mut outermost: Vec<Assignment> = Vec::new();
+        let mut outermost: Vec<AssignedValue> = Vec::new();
         for each in &all {
             let is_enclosed =
                 all.iter().any(|other| other.path != each.path && other.path.contains(&each.path));
@@ -107,7 +107,7 @@ impl Restoration<'_> {
         current_value(changed.change, &changed.reviewed, path)
     }
 
-    fn property(&self, Assignment { path, form }: &Assignment) -> FixedProperty {
+    fn property(&self, AssignedValue { path, form }: &AssignedValue) -> FixedProperty {
         let changed = self.selected.changed;
         let is_omitted = self.is_undo
             && *form == PropertyForm::Attribute

@@ -3,7 +3,7 @@
 use crate::advice::situation::{Advice, MoveOutcome, Situation};
 use crate::advice::subject::Subject;
 use crate::model::{ATTRIBUTES, ConfigSyntax};
-use crate::plan::{ChangeId, Counterpart, MoveKind, MoveSet};
+use crate::plan::{ChangeId, MatchedChange, MoveKind, MoveSet};
 use crate::schema::{Action, FixedProperty};
 use json_diff::path::{Path, Step};
 
@@ -15,7 +15,7 @@ struct InvolvedMoves<'p> {
     set: &'p MoveSet,
     /// The object that moves.
     member: Subject<'p>,
-    slot: Counterpart,
+    slot: MatchedChange,
 }
 
 impl<'p> InvolvedMoves<'p> {

@@ -3,7 +3,7 @@
 use crate::normalize::{self, NormalValue};
 use crate::rules::{EqualityWord, Rules, Term, has_equality};
 use json_diff::json::{Document, NodeId, NodeKind};
-use json_diff::path_set::{self, InnerValue, Level};
+use json_diff::path_set::{self, Level, NestedValue};
 use json_diff::pulumi_value::{self, Opened, Scalar};
 use std::rc::Rc;
 
@@ -22,7 +22,7 @@ pub fn reach(
 }
 
 /// The value to descend into: a secret's content, an embedded document, or the value itself.
-fn looked_into(document: &Rc<Document>, node: NodeId, terms: &[Term]) -> Option<InnerValue> {
+fn looked_into(document: &Rc<Document>, node: NodeId, terms: &[Term]) -> Option<NestedValue> {
     let is_one = has_equality(terms, EqualityWord::OneOrMany);
     let (document, node) = if pulumi_value::is_special(document, node) {
         match pulumi_value::open(document, node)? {
@@ -38,5 +38,5 @@ fn looked_into(document: &Rc<Document>, node: NodeId, terms: &[Term]) -> Option<
     } else {
         (Rc::clone(document), node)
     };
-    Some(InnerValue { document, node, is_one })
+    Some(NestedValue { document, node, is_one })
 }

@@ -5,7 +5,7 @@ use crate::model::address::{is_data_source, module_of};
 use crate::model::{ATTRIBUTES, ResourceChange};
 use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
-use crate::plan::renames::{Counterpart, Matching};
+use crate::plan::renames::{MatchedChange, Matching};
 use crate::schema::{Action, Because, ChangedBy, Event, Grade, LinkKind, ReallyChanges};
 use json_diff::path::Path;
 use std::collections::BTreeSet;
@@ -138,10 +138,10 @@ impl ReviewedPlan {
     /// Explains an action by a rename or an index shift. If the match is uncertain, the plan's own reason applies.
     pub(in crate::plan) fn by_counterpart(&self, index: ChangeId, action: Action) -> Option<Because> {
         let Matching { destination, origin } = self.matching();
-        let is_known = |counterpart: &Counterpart| counterpart.grade != Grade::Ask;
+        let is_known = |counterpart: &MatchedChange| counterpart.grade != Grade::Ask;
         let [destination, origin] =
             [destination[index], origin[index]].map(|counterpart| counterpart.filter(is_known));
-        let action_of = |counterpart: Counterpart| self.happens(counterpart.change);
+        let action_of = |counterpart: MatchedChange| self.happens(counterpart.change);
 
         match (action, origin, destination) {
             (Action::Delete | Action::Forget, _, Some(counterpart))

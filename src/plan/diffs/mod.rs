@@ -5,3 +5,4 @@ mod counterparts;
 mod rows;
 mod successors;
 mod swaps;
+mod unchanged_values;

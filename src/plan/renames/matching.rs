@@ -5,7 +5,7 @@ use crate::schema::{Grade, MoveDoubt};
 
 /// The same object under another address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Counterpart {
+pub struct MatchedChange {
     /// The index of the other change.
     pub change: ChangeId,
     pub grade: Grade,
@@ -19,9 +19,9 @@ pub struct Counterpart {
 #[derive(Clone)]
 pub struct Matching {
     /// Per change, where its old object moves to.
-    pub destination: Vec<Option<Counterpart>>,
+    pub destination: Vec<Option<MatchedChange>>,
     /// Per change, where its new object comes from.
-    pub origin: Vec<Option<Counterpart>>,
+    pub origin: Vec<Option<MatchedChange>>,
 }
 
 impl Matching {
@@ -34,9 +34,9 @@ impl Matching {
     }
 
     /// Adds or revises a pair.
-    pub(super) fn pair(&mut self, object: ChangeId, slot: Counterpart) {
+    pub(super) fn pair(&mut self, object: ChangeId, slot: MatchedChange) {
         self.destination[object] = Some(slot);
-        self.origin[slot.change] = Some(Counterpart { change: object, ..slot });
+        self.origin[slot.change] = Some(MatchedChange { change: object, ..slot });
     }
 
     pub(super) fn remove(&mut self, object: ChangeId) {
@@ -46,7 +46,7 @@ impl Matching {
     }
 
     /// Each moved object with its slot.
-    pub(super) fn pairs(&self) -> Vec<(ChangeId, Counterpart)> {
+    pub(super) fn pairs(&self) -> Vec<(ChangeId, MatchedChange)> {
         with_ids(&self.destination).filter_map(|(object, slot)| Some((object, (*slot)?))).collect()
     }
 

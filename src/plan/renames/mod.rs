@@ -36,7 +36,7 @@ mod simulation;
 
 pub use comparison::SlotComparison;
 pub use decision::{MoveKind, MoveSet, Moves};
-pub use matching::{Counterpart, Matching};
+pub use matching::{MatchedChange, Matching};
 pub use objects::Objects;
 
 use crate::plan::ReviewedPlan;

@@ -6,7 +6,7 @@
 use super::blocks::differing_modules;
 use super::evidence::{MoveEvidence, Siblings, Surroundings, Vote};
 use super::lineage::{ParentChoice, Placement};
-use super::matching::{Counterpart, Matching};
+use super::matching::{MatchedChange, Matching};
 use super::objects::{
     FEW, Index, Object, Objects, add, bare, changed_key, differ_in_index, has_other_key, in_stack, is_text,
 };
@@ -88,7 +88,7 @@ impl Pair<'_> {
 /// A pair that is possible in this round.
 struct Graded {
     object: ChangeId,
-    slot: Counterpart,
+    slot: MatchedChange,
     rank: Rank,
     /// Whether a parent is deleted, and may still be matched.
     is_waiting: bool,
@@ -151,7 +151,7 @@ pub fn find<'o>(objects: &'o Objects<'o>) -> Matching {
             let doubt = (rename.grade == Grade::Ask).then_some(MoveDoubt::Ambiguous);
             matching.pair(
                 index,
-                Counterpart {
+                MatchedChange {
                     change: ChangeId::at(rename.to),
                     grade: rename.grade,
                     doubt,
@@ -340,7 +340,7 @@ impl<'o> MoveSearch<'o> {
 
         let siblings = self.siblings(number);
         let has_siblings = siblings == Siblings::Agree;
-        let counterpart = |grade, doubt| Counterpart { change: slot.index, grade, doubt, has_siblings };
+        let counterpart = |grade, doubt| MatchedChange { change: slot.index, grade, doubt, has_siblings };
         let placement = Placement { objects: self.objects, matching: &self.matching, object, slot };
         let around =
             if evidence.is_conflict() { None } else { Surroundings::new(&placement, evidence, siblings) };
@@ -413,7 +413,7 @@ impl<'o> MoveSearch<'o> {
                 let doubt = slot.doubt.or(Some(MoveDoubt::Ambiguous));
                 self.matching.pair(
                     object,
-                    if is_conflict { slot } else { Counterpart { grade: Grade::Ask, doubt, ..slot } },
+                    if is_conflict { slot } else { MatchedChange { grade: Grade::Ask, doubt, ..slot } },
                 );
             }
         }

@@ -2,7 +2,7 @@
 
 use super::blocks::{Blocks, differing_modules};
 use super::decision::{MoveEffect, MoveKind, MoveSet, Moves};
-use super::matching::{Counterpart, Matching};
+use super::matching::{MatchedChange, Matching};
 use super::objects::{Index, Objects, add, changed_key, in_stack};
 use super::shifts::{OrderedMoves, ordered_moves};
 use super::simulation::{Assume, Kept, NextPlan, simulate};
@@ -75,7 +75,7 @@ impl Decider<'_> {
                 slot.doubt == Some(MoveDoubt::DestroysOther) && saving_lists.contains(&list(object));
             let own_doubt = if is_cleared { None } else { slot.doubt };
             let doubt = own_doubt.or_else(|| self.blocks.obstacle(object, slot.change));
-            self.matching.pair(object, Counterpart { doubt, ..slot });
+            self.matching.pair(object, MatchedChange { doubt, ..slot });
             if is_shift && doubt.is_some() {
                 list_doubts[list(object)] = doubt;
             }
@@ -83,7 +83,7 @@ impl Decider<'_> {
 
         for (object, slot) in self.matching.pairs() {
             if self.kind(object, slot.change) == MoveKind::Shift {
-                self.matching.pair(object, Counterpart { doubt: list_doubts[list(object)], ..slot });
+                self.matching.pair(object, MatchedChange { doubt: list_doubts[list(object)], ..slot });
             }
         }
     }
@@ -131,12 +131,14 @@ impl Decider<'_> {
             let is_waiting = parents.any(|(_, parent)| predicted.kept[*parent].is_none());
             let doubt = if is_waiting { MoveDoubt::ParentInDoubt } else { MoveDoubt::MayReplace };
             if self.wholes[object].is_some() {
-                self.matching
-                    .pair(object, Counterpart { doubt: None, grade: slot.grade.min(Grade::Likely), ..slot });
+                self.matching.pair(
+                    object,
+                    MatchedChange { doubt: None, grade: slot.grade.min(Grade::Likely), ..slot },
+                );
             } else if best_case.kept[slot.change].is_none() || (is_shift && slot.doubt.is_none()) {
                 self.matching.remove(object);
             } else {
-                self.matching.pair(object, Counterpart { doubt: slot.doubt.or(Some(doubt)), ..slot });
+                self.matching.pair(object, MatchedChange { doubt: slot.doubt.or(Some(doubt)), ..slot });
             }
         }
     }
@@ -157,7 +159,7 @@ impl Decider<'_> {
     }
 
     /// Equal for the moves that one edit causes: to one module call, one resource block, or the version of a downloaded module.
-    fn edit_of(&self, object: ChangeId, slot: Counterpart) -> String {
+    fn edit_of(&self, object: ChangeId, slot: MatchedChange) -> String {
         let [old, new] = [object, slot.change].map(|index| &self.objects.changes()[index]);
         let [from, to] = [old, new].map(|change| (change.tool.parse_address)(&change.address));
         let external = new.written.as_ref().and_then(|written| written.external_module.clone());

@@ -10,4 +10,3 @@ mod parts;
 pub mod resource_values;
 pub mod settings;
 mod shared_objects;
-mod unchanged_values;

@@ -10,13 +10,6 @@ use crate::model::Plan;
 use crate::schema::{ExportInUse, ImportName};
 use json_diff::diagnostic::{Code, Problem};
 
-/// An export of the deployed stack that the update changes or may change.
-pub struct ChangedExport {
-    pub output: String,
-    pub chance: Chance,
-    pub is_removed: bool,
-}
-
 /// Adds to a plan what its `own` stacks share with the other `producers`.
 pub fn relate(plan: &mut Plan, own: &[Producer], producers: &Producers) {
     for stack in own {

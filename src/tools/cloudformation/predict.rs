@@ -3,9 +3,9 @@
 use super::conditions::toggle;
 use super::difference::{Chance, Differ, is_identifier};
 use super::facts::TypeBehavior;
-use super::profile::{CONDITION, REMOVED, TYPE_CHANGE};
+use super::profile::{REMOVED, TYPE_CHANGE};
 use super::schemas::{SchemaTable, TypeSchema};
-use super::transition::{DELETION_POLICY, Definition, REPLACE_POLICY, Transition, Transitions};
+use super::transition::{CONDITION, DELETION_POLICY, Definition, REPLACE_POLICY, Transition, Transitions};
 use super::value::{Expr, Fields};
 use crate::schema::Action;
 

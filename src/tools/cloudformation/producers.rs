@@ -1,7 +1,6 @@
 //! Resolves the values that one stack reads from another: outputs, exports and Systems Manager parameters.
 
 use super::difference::{Chance, Differ};
-use super::exports::ChangedExport;
 use super::value::Expr;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -33,6 +32,13 @@ pub struct Producer {
     pub imports: [Vec<Expr>; 2],
     /// By logical ID.
     pub construct_names: BTreeMap<String, String>,
+}
+
+/// An export of the deployed stack that the update changes or may change.
+pub struct ChangedExport {
+    pub output: String,
+    pub chance: Chance,
+    pub is_removed: bool,
 }
 
 #[derive(Clone, Copy)]

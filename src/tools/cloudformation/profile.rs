@@ -1,11 +1,11 @@
 //! The semantics of `CloudFormation`.
 
 use super::bookkeeping::is_bookkeeping;
+use super::transition::CONDITION;
 use crate::model::{ConfigSyntax, ToolProfile};
 use crate::schema::{Event, Tool};
 
 pub const REMOVED: &str = "removed";
-pub const CONDITION: &str = "condition";
 pub const TYPE_CHANGE: &str = "type-change";
 /// Precedes the name of a property that only may force replacement.
 pub const CONDITIONAL: &str = "conditional:";

@@ -2,7 +2,6 @@
 
 use super::difference::Chance;
 use super::facts::TypeBehavior;
-use super::profile::CONDITION;
 use super::schemas::TypeSchema;
 use super::value::{Expr, Fields, split_reference};
 use crate::model::OldObject;
@@ -11,6 +10,7 @@ use indexmap::IndexMap;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+pub const CONDITION: &str = "condition";
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Declaration {
     Mapping,

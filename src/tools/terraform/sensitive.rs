@@ -92,16 +92,16 @@ fn follow(path: &Path, own: Cursor, other: Cursor) -> Vec<Path> {
         };
 
         match placement(secret, usize::try_from(*index).unwrap_or(usize::MAX), list, &partners) {
-            Placement::Stays => {
+            MarkPlacement::Stays => {
                 partners =
                     partners.iter().filter_map(|each| value_at(*each, std::slice::from_ref(step))).collect();
             }
-            Placement::Moves(to) => {
+            MarkPlacement::Moves(to) => {
                 let rest = Path(path.0[depth + 1..].to_vec()).with_wildcards();
                 let at = |index: i64| Path([&followed.0[..depth], &[Step::Index(index)], &rest.0].concat());
                 return vec![at(*index), at(to.into())];
             }
-            Placement::Unclear => {
+            MarkPlacement::Unclear => {
                 followed.0[depth] = Step::AnyElement;
                 partners = partners.iter().chain([&list]).flat_map(|each| each.elements()).collect();
             }
@@ -117,7 +117,7 @@ fn value_at<'d>(root: Cursor<'d>, steps: &[Step]) -> Option<Cursor<'d>> {
 
 /// Where other lists have an element with a secret.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Placement {
+enum MarkPlacement {
     /// At the same index, or nowhere.
     Stays,
     /// Unchanged, at this index.
@@ -125,37 +125,37 @@ enum Placement {
     Unclear,
 }
 
-fn placement(secret: Cursor, index: usize, list: Cursor, partners: &[Cursor]) -> Placement {
+fn placement(secret: Cursor, index: usize, list: Cursor, partners: &[Cursor]) -> MarkPlacement {
     let own: Vec<Cursor> = list.elements().collect();
     let is_small = partners.len() <= MAX_FOLLOWED
         && partners.iter().chain([&list]).all(|each| each.elements().len() <= MAX_FOLLOWED);
     if !is_small || holders_of(secret, &own) != [index] {
-        return Placement::Unclear;
+        return MarkPlacement::Unclear;
     }
 
-    let placements: Vec<Placement> =
+    let placements: Vec<MarkPlacement> =
         partners.iter().map(|partner| placement_in(secret, index, list, *partner)).collect();
     match placements[..] {
         [sole] => sole,
-        _ if placements.iter().all(|each| *each == Placement::Stays) => Placement::Stays,
-        _ => Placement::Unclear,
+        _ if placements.iter().all(|each| *each == MarkPlacement::Stays) => MarkPlacement::Stays,
+        _ => MarkPlacement::Unclear,
     }
 }
 
-fn placement_in(secret: Cursor, index: usize, list: Cursor, partner: Cursor) -> Placement {
+fn placement_in(secret: Cursor, index: usize, list: Cursor, partner: Cursor) -> MarkPlacement {
     let [own, other] = [list, partner].map(|each| each.elements().collect::<Vec<_>>());
     let holders = holders_of(secret, &other);
     if let [twin] = holders[..]
         && are_same(own[index], other[twin])
     {
-        return if twin == index { Placement::Stays } else { Placement::Moves(twin as u32) };
+        return if twin == index { MarkPlacement::Stays } else { MarkPlacement::Moves(twin as u32) };
     }
 
     let has_twin = |element: &Cursor| own.iter().any(|each| are_same(*each, *element));
     let has_no_partner = holders.is_empty() && other.iter().all(has_twin);
     let is_edited_in_place =
         holders.iter().all(|holder| *holder == index) && pairs_by_position(list, partner);
-    if has_no_partner || is_edited_in_place { Placement::Stays } else { Placement::Unclear }
+    if has_no_partner || is_edited_in_place { MarkPlacement::Stays } else { MarkPlacement::Unclear }
 }
 
 /// The indexes of the elements that contain the text of a secret.

@@ -1,9 +1,9 @@
 //! Lists the attributes that a change leaves as they are. Only the live page shows them, so no report has them.
 
-use super::attribute_values::values_of_side;
 use crate::model::ResourceChange;
 use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
+use crate::plan::values::attribute_values::values_of_side;
 use crate::report::ReviewedResource;
 use crate::schema::{AttributeValue, DiffRow, ValueType};
 use indexmap::IndexMap;
