@@ -1,6 +1,13 @@
 // The headline of a plan, and the alerts that describe its risks.
 
-import { happensTo, hasAction, hasPlanErrors, isAvoidable, modifiesObject } from "../../../model/actions.js";
+import {
+  happensTo,
+  hasAction,
+  hasPlanErrors,
+  isAvoidable,
+  isInTemplate,
+  modifiesObject,
+} from "../../../model/actions.js";
 import type { PlainPlan, Resource } from "../../../model/report.js";
 import { groupBy, groupRunsBy, sumBy } from "../../../text/collections.js";
 import { pluralize } from "../../../text/strings.js";
@@ -14,7 +21,7 @@ import { securityFacts, weakeningText } from "../resource/security-notices.js";
 import { exportAlert, hasExportsInUse } from "./exports.js";
 import { isShownAsFragment } from "./fragment.js";
 import { type RiskKind, type Risks, risksOf } from "./risks.js";
-import { arePast, headlineOf, headlineTotals, otherChanges } from "./totals.js";
+import { actionTotals, arePast, headlineOf, headlineTotals, otherChanges } from "./totals.js";
 
 /** Groups of resources that one alert describes. */
 const MAX_DETAILS = 5;
@@ -24,7 +31,9 @@ export const isCompletePlan = (report: PlainPlan): boolean =>
 
 /** The counts of actions, which are known before any cause or risk. Undefined if no resource changes. */
 export function earlyTotals(report: PlainPlan): string | undefined {
-  const totals = headlineTotals(report.resources);
+  // Telling a revision from a replacement takes the analysis, and only templates have revisions.
+  const { resources } = report;
+  const totals = resources.some(isInTemplate) ? headlineTotals(resources) : actionTotals(resources);
   if (totals.length === 0) return undefined;
 
   return `${subjectOf(report)}: ${headlineOf(totals, [], { isComplete: isCompletePlan(report), isFragment: false })}`;
