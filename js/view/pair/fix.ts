@@ -14,6 +14,9 @@ const MAX_VALUE_LENGTH = 60;
 
 export const keyText = (path: string): RichText => (path === "" ? ["the document"] : code(path));
 
+/** Names each key by itself, so that the names agree with a count of them. */
+export const eachKeyText = (paths: readonly string[]): RichText => enumerate([...new Set(paths)], keyText);
+
 /** Names a property of several list elements once, as `listeners[*].port`. */
 export function keysText(paths: readonly string[]): RichText {
   const byPattern = groupBy([...new Set(paths)], withWildcards);

@@ -9,7 +9,7 @@ import { actionRank } from "../../model/verdict.js";
 import { pluralize } from "../../text/strings.js";
 import { rich } from "../rich-text.js";
 import type { RichText } from "../types.js";
-import { keysText } from "./fix.js";
+import { eachKeyText } from "./fix.js";
 
 const RESPELLED = "the documents spell their keys differently";
 
@@ -137,7 +137,8 @@ function changeCount(differences: readonly Difference[], noun = "key"): Required
   const verb = changeVerb(differences);
   return {
     detail: `${pluralize(differences.length, noun)} ${verb}`,
-    counted: differences.length === 0 ? [] : rich`${keysText(differences.map(({ path }) => path))} ${verb}.`,
+    counted:
+      differences.length === 0 ? [] : rich`${eachKeyText(differences.map(({ path }) => path))} ${verb}.`,
   };
 }
 

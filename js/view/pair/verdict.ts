@@ -12,7 +12,7 @@ import { PAIR_TOOL_NAMES } from "../../tools/index.js";
 import { joinRich, rich } from "../rich-text.js";
 import type { OutcomeView, PairVerdict, VerdictOptions } from "../types.js";
 import { explanationText } from "./explanation.js";
-import { fixSections, keysText } from "./fix.js";
+import { eachKeyText, fixSections } from "./fix.js";
 import { changedHeadline, type Headline, unchangedHeadline } from "./headline.js";
 
 export const AS_WRITTEN = "As written";
@@ -104,7 +104,7 @@ function outcomeView(
   prefix = "",
 ): OutcomeView {
   const { verdict, action, certainty, atLeast, paths } = prediction;
-  const keys = keysText(paths.length > 0 || action !== "replace" ? paths : resource.plain.replaces);
+  const keys = eachKeyText(paths.length > 0 || action !== "replace" ? paths : resource.plain.replaces);
   const details = [
     keys.length === 0 ? [] : rich`${prefix}${keys}`,
     action === "replace" && resource.verdict.deleteBeforeReplace ? [ORDER["delete-first"]] : [],
