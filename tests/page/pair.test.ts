@@ -267,7 +267,7 @@ describe("the layout", () => {
 
 describe("pasting a pair shows every differing key without a click", () => {
   const fixture = (name: string) =>
-    readFileSync(new URL(`../browser/pairs/${name}`, import.meta.url), "utf8");
+    readFileSync(new URL(`../support/browser/pairs/${name}`, import.meta.url), "utf8");
   const LOSSLESS = "Type mismatch";
   const LOSSY = "Type mismatch, may change the value";
   const CHANGED = "Type mismatch, value changed";
@@ -376,7 +376,9 @@ describe("the Mutability select", () => {
       '{"a": {"b": 2}}',
       JSON.stringify({ "*": { [path]: "immutable" } }),
     );
-    expect(await texts(".nested .mutability option:checked")).toEqual(["Replaces (inherited)"]);
+    expect(await texts(".nested .mutability option:checked")).toEqual([
+      path === "a" ? "Immutable (inherited)" : "Replaces (inherited)",
+    ]);
     const { verdict } = await shown.after(() => shown.classify("a.b", "mutable"));
     expect(verdict.action).toBe("update");
   });

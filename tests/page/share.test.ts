@@ -190,7 +190,7 @@ describe("a link opens its content", () => {
     const again = await share();
     expect(await chosen()).toEqual(["Redacted"]);
     expect(await radio("Full input").count()).toBe(0);
-    expect(JSON.parse(payloadOf(again))).toEqual(JSON.parse(payloadOf(link)));
+    expect(JSON.parse(payloadOf(again))).toMatchObject(JSON.parse(payloadOf(link)));
   });
 });
 

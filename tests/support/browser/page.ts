@@ -300,10 +300,13 @@ export class Shown {
       );
   }
 
+  /** A nested row shows only the end of its path. */
   row(path: string) {
+    const nested = this.page.locator(`tbody.nested[data-path=${JSON.stringify(path)}]`);
     return this.page
       .locator("tbody.row")
-      .filter({ has: this.page.locator(`th .path`, { hasText: exactly(path) }) });
+      .filter({ has: this.page.locator(`th .path`, { hasText: exactly(path) }) })
+      .or(nested);
   }
 
   mutability(path: string) {
