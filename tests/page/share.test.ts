@@ -1,6 +1,7 @@
 // Share links: their content in each mode, creating and opening them, and invalid links.
 /** @module-tag thorough */
 
+import { readFileSync } from "node:fs";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { beforeEach, describe, expect, test } from "vitest";
 import { Inspector } from "../support/browser/inspector.js";
@@ -47,6 +48,19 @@ async function share(mode?: Mode): Promise<string> {
     await field().waitFor();
   }
   return field().inputValue();
+}
+
+/** The payload of a link, or the report that the dialog offers if that is too large for one. */
+async function sharedContent(mode: Mode): Promise<string> {
+  const { page } = shown;
+  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await radio(mode).check();
+  await field().or(page.locator(".too-large")).waitFor();
+  if (await field().isVisible()) return payloadOf(await field().inputValue());
+
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Download report" }).click();
+  return readFileSync(await (await download).path(), "utf8");
 }
 
 /** Another page, opened with a link. */
@@ -236,9 +250,9 @@ describe("content that a link must omit", () => {
       return markup;
     });
 
-    const links = [payloadOf(await share("Redacted"))];
+    const links = [await sharedContent("Redacted")];
     await shown.page.keyboard.press("Escape");
-    links.push(payloadOf(await share("Types only")));
+    links.push(await sharedContent("Types only"));
     const outside = await shown.page.evaluate(() =>
       JSON.stringify([
         document.title,
