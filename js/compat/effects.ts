@@ -13,7 +13,7 @@ import { type Difference, diagnosisOf, differencesOf, listedIn } from "../model/
 import type { ComparedResource } from "../model/report.js";
 import { rowsByDifference, rowsOf } from "../model/rows.js";
 
-/** What the report says about the keys of two documents. */
+/** The conclusion and coverage of two documents, with their keys classified. */
 interface KeyFacts {
   conclusion: Conclusion;
   coverage: Coverage | undefined;

@@ -14,7 +14,7 @@ export interface PlanEntry {
   address: string;
   /** Selects the rules. A type that is spelled as in Terraform, Pulumi or CloudFormation is also assessed for data loss. */
   type?: string | undefined;
-  /** What the tool will do. Rules never change it. Without it, the rules decide. */
+  /** The planned action. Rules never change it. Without it, the rules decide. */
   action?: Action | "destroy" | "noop" | undefined;
   /** The paths that force the replacement, such as `disks[0].size`. Each covers everything below it. */
   replaces?: readonly string[] | undefined;

@@ -70,7 +70,7 @@ pub fn predict(differences: &PairDifferences) -> Conclusion {
     conclusion
 }
 
-/// What a provider makes of keys in another spelling is unknown, with or without normalizing.
+/// A provider's handling of keys in another spelling is unknown, with or without normalizing.
 fn leave_open(conclusion: &mut Conclusion) {
     let open = Prediction { paths: std::mem::take(&mut conclusion.expected.paths), ..unaligned().expected };
     (conclusion.expected, conclusion.normalized, conclusion.with_rules) = (open.clone(), open, None);

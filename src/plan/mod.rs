@@ -74,7 +74,7 @@ pub struct ReviewedPlan {
     last_read: RefCell<Option<(ChangeId, Rc<ReviewedResource>)>>,
     is_destructive: OnceCell<bool>,
 
-    // What each stage has computed so far.
+    // The caches of each stage.
     values: ValueCaches,
     moves: OnceCell<Moves>,
     analyses: AnalysisCaches,

@@ -204,7 +204,11 @@ describe("a link opens its content", () => {
     const again = await share();
     expect(await chosen()).toEqual(["Redacted"]);
     expect(await radio("Full input").count()).toBe(0);
-    expect(JSON.parse(payloadOf(again))).toMatchObject(JSON.parse(payloadOf(link)));
+
+    // Loading derives the rows that the link omits.
+    const original = JSON.parse(payloadOf(link));
+    const report = { ...original.report, rows: expect.any(Array) };
+    expect(JSON.parse(payloadOf(again))).toEqual({ ...original, report });
   });
 });
 

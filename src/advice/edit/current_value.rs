@@ -34,7 +34,7 @@ pub fn current_value(change: &ResourceChange, reviewed: &ReviewedResource, path:
     Some(value)
 }
 
-/// Whether a value is short and simple enough to stand in a sentence.
+/// Whether a value is a short scalar that advice can quote inline.
 pub fn fits_in_sentence(json: &str) -> bool {
     json.len() <= MAX_INLINE_LENGTH && !json.starts_with(['{', '['])
 }

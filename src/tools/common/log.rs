@@ -71,7 +71,7 @@ impl<'t> LogLine<'t> {
     }
 }
 
-/// What a line shows about the text that an unknown logger puts before a tool's output.
+/// The log prefix of one line of a tool's output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Prefix<'l> {
     /// The line is not unmistakably the tool's.

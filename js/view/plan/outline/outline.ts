@@ -40,7 +40,7 @@ export interface Outline {
   updates: ChangeGroup[];
   /** Creations, imports, moves, removals from state and deferred changes. */
   others: ChangeGroup[];
-  /** What any deployment may change, because a template reads a value that the cloud updates. */
+  /** Changes that any deployment may make, because a template reads a value that the cloud updates. */
   standing: ChangeGroup[];
   unchanged: Resource[];
 }
