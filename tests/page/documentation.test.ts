@@ -8,7 +8,7 @@ import { catalogue, compare, init, type Options } from "whyreplace";
 import { pageFolder } from "../../scripts/build/built.mjs";
 import { PAGES } from "../../scripts/build/documentation.mjs";
 import { toolPath } from "../../scripts/process.mjs";
-import { Site, violations } from "../support/browser/page.js";
+import { fillEditor, Site, violations } from "../support/browser/page.js";
 import { packed } from "../support/packed.js";
 
 await init();
@@ -211,7 +211,7 @@ describe("the site", () => {
       .poll(() => first.locator(".class").allInnerTexts())
       .toEqual(["Type mismatch", "Type mismatch"]);
     expect(await last.locator(".verdict").count()).toBe(0);
-    await first.locator("#new-field").fill('{ "replication_factor": 7, "retention_ms": 604800000 }');
+    await fillEditor(first.locator("#new-field"), '{ "replication_factor": 7, "retention_ms": 604800000 }');
     await expect
       .poll(() => first.locator(".row.is-changed .path").allInnerTexts())
       .toEqual(["replication_factor"]);

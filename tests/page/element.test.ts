@@ -8,7 +8,7 @@ import { describe, expect, test } from "vitest";
 import type { Summary } from "whyreplace";
 import { type HostPage, Hosts, slotted } from "../support/browser/host.js";
 import { Inspector } from "../support/browser/inspector.js";
-import { actionsIn, editorText, violations } from "../support/browser/page.js";
+import { actionsIn, editorText, fillEditor, violations } from "../support/browser/page.js";
 import { TOTALS, terraformPlan } from "../support/browser/plan.js";
 
 const hosts = await Hosts.open();
@@ -379,7 +379,7 @@ describe("strict hosts", () => {
         .locator(".verdict")
         .evaluate((verdict) => getComputedStyle(verdict).display);
       expect(surface).toBe("grid");
-      await host.element().locator("#new-field").fill('{"partitions": 7, "policy": "delete"}');
+      await fillEditor(host.element().locator("#new-field"), '{"partitions": 7, "policy": "delete"}');
       await host.element().locator("#new-field .marked.change").waitFor();
     }),
   );

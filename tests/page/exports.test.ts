@@ -140,21 +140,21 @@ describe("rules", () => {
     ]);
     await close();
     await shown.openOptions();
-    const told = await shown.after(() => shown.field("rules").fill(rules));
+    const told = await shown.after(() => shown.fill("rules", rules));
     expect(told.verdict.replaces).toEqual(["delivery_policy"]);
   });
 
   test("for a plan follow the active rules", async () => {
     await openPlan();
     await shown.openOptions();
-    await shown.field("rules").fill('{"store_topic": {"partitions": "immutable"}}');
+    await shown.fill("rules", '{"store_topic": {"partitions": "immutable"}}');
     await openTab("Rules");
     await suggestions().check();
     await expect.poll(preview).toMatch(/immutable.*integer/s);
     const rules = await copy();
     expect(JSON.parse(rules)).toMatchObject({ store_topic: { partitions: ["immutable", "integer"] } });
     await close();
-    await shown.field("rules").fill(rules);
+    await shown.fill("rules", rules);
     await expect
       .poll(new Inspector(shown.page).equivalentAddresses)
       .toEqual(["store_topic.orders", "store_view.latest", "store_topic.events"]);
@@ -288,10 +288,10 @@ describe("where the clipboard", () => {
 
 test("a stale result cannot be exported", async () => {
   await shown.openOptions();
-  await shown.field("rules").fill("{,}");
+  await shown.fill("rules", "{,}");
   await shown.page.locator("#rules-problem .problem").waitFor();
   expect(await shown.page.getByRole("button", { name: "Export" }).isDisabled()).toBe(true);
-  await shown.after(() => shown.field("rules").fill("{}"));
+  await shown.after(() => shown.fill("rules", "{}"));
   await openTab("JSON report");
   await expect.poll(preview).toContain('"format": "pair"');
 });

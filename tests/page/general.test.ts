@@ -26,7 +26,7 @@ describe("the topic", () => {
     ["another name", { ...TOPIC_NEW, name: "orders-events-2" }, "replace", ["name"], true],
     ["retention left out", withoutRetention, "no-op", [], false],
   ])("%s", async (edit, now, action, replaces, deletesFirst) => {
-    const told = await shown.after(() => shown.field("new").fill(JSON.stringify(now)));
+    const told = await shown.after(() => shown.fill("new", JSON.stringify(now)));
     expect(await shown.actions()).toEqual([...new Set(["replace", action])]);
     expect(await shown.verdictText()).toMatchSnapshot();
     expect(await shown.replaces()).toEqual(replaces);
@@ -103,14 +103,12 @@ describe("choices in a row", () => {
 
   test("the rules can be edited as text", { tags: "feature" }, async () => {
     await shown.openOptions();
-    const told = await shown.after(() =>
-      shown.field("rules").fill('{"topic": {"retention_ms": "immutable"}}'),
-    );
+    const told = await shown.after(() => shown.fill("rules", '{"topic": {"retention_ms": "immutable"}}'));
     expect(told.verdict.replaces).toEqual(["retention_ms"]);
     expect(await shown.mutability("retention_ms").inputValue()).toBe("immutable");
     await shown.open("retention_ms");
     expect(await shown.cost("retention_ms").inputValue()).toBe("immutable");
-    await shown.field("rules").fill('{"topic": {"retention_ms": "imutable"}}');
+    await shown.fill("rules", '{"topic": {"retention_ms": "imutable"}}');
     await shown.page.locator("#rules-problem .problem").waitFor();
     expect(await shown.page.locator("#rules-problem").innerText()).toMatch(/^Line 1, column 28: /);
     expect(await shown.page.locator(".staleness").innerText()).toContain("rules");
@@ -261,8 +259,8 @@ describe("hostile keys", () => {
 
   test("from paste to screen and through the selects", async () => {
     // Waits for each verdict, because a late one would be mistaken for the next.
-    await shown.after(() => shown.field("old").fill(document('"1"')));
-    await shown.after(() => shown.field("new").fill(document("1")));
+    await shown.after(() => shown.fill("old", document('"1"')));
+    await shown.after(() => shown.fill("new", document("1")));
     expect([await shown.page.locator("#type").inputValue(), await shown.rules()]).toEqual(["", "{}"]);
     expect(await shown.page.locator(".path").allInnerTexts()).toEqual(PATHS);
     let last = await shown.after(() => shown.compareAs("__proto__", "integer"));
@@ -299,7 +297,7 @@ describe("numbers", () => {
 
 describe("documents that cannot be read", () => {
   test("shows the line, column and excerpt, with a link to them", { tags: "feature" }, async () => {
-    await shown.field("new").fill('{\n  "name": "x"\n  "partitions": 6\n}');
+    await shown.fill("new", '{\n  "name": "x"\n  "partitions": 6\n}');
     const problem = shown.page.locator("#new-problem .problem");
     await problem.waitFor();
     expect(await problem.innerText()).toMatch(/^Line 3, column 3: /);
@@ -315,7 +313,7 @@ describe("documents that cannot be read", () => {
     await shown.page.locator("#new-field:focus").waitFor();
     expect(await shown.page.evaluate(() => String(getSelection()))).toBe('"');
     expect(await shown.marks("new")).toEqual([expect.stringMatching(/^destroy: "/)]);
-    await shown.after(() => shown.field("new").fill('{"name": "x"}'));
+    await shown.after(() => shown.fill("new", '{"name": "x"}'));
     expect(await problem.count()).toBe(0);
   });
 
@@ -496,7 +494,7 @@ describe("document input", () => {
       );
     }, long);
     await shown.page.locator('[data-side="old"] .chip').waitFor();
-    await shown.after(() => shown.field("new").fill('{"a": "x"}'));
+    await shown.after(() => shown.fill("new", '{"a": "x"}'));
     const more = shown.row("a").getByRole("button", { name: "more characters" });
     expect(await more.innerText()).toBe("… 149,802 more characters");
     await more.click();
@@ -516,7 +514,7 @@ describe("document input", () => {
 
   test("UTF-16, as Windows shells write it", async () => {
     const buffer = Buffer.from('\ufeff{"a": 2}', "utf16le");
-    await shown.after(() => shown.field("old").fill('{"a": 1}'));
+    await shown.after(() => shown.fill("old", '{"a": 1}'));
     await shown.after(() =>
       shown.page.locator("#new-file").setInputFiles({ name: "n.json", mimeType: "", buffer }),
     );
@@ -685,7 +683,7 @@ test("only the theme is stored", { tags: "feature" }, async () => {
   await page.reload();
   expect(await theme.getAttribute("aria-label")).toBe("Theme: dark");
   expect(await page.evaluate(() => getComputedStyle(document.documentElement).colorScheme)).toBe("dark");
-  await own.field("old").fill('{"secret": 1}');
+  await own.fill("old", '{"secret": 1}');
   expect(await page.evaluate(() => [Object.keys(localStorage), sessionStorage.length])).toEqual([
     ["whyreplace-theme"],
     0,
@@ -746,18 +744,18 @@ test("no accessibility violations in any state", async () => {
   await page.locator(".menu summary").first().click();
   await check("the examples open");
   await page.keyboard.press("Escape");
-  await shown.after(() => shown.field("new").fill('{"a": 1}'));
-  await shown.field("new").fill('{"a": 1');
+  await shown.after(() => shown.fill("new", '{"a": 1}'));
+  await shown.fill("new", '{"a": 1');
   await page.locator("#new-problem .problem").waitFor();
   await check("invalid and stale");
-  await shown.after(() => shown.field("new").fill('{"a": 1}'));
-  await shown.field("rules").fill("{,}");
+  await shown.after(() => shown.fill("new", '{"a": 1}'));
+  await shown.fill("rules", "{,}");
   await page.locator("#rules-problem .problem").waitFor();
   await check("invalid rules");
   await shown.clear();
   await page.locator(".empty").waitFor();
   await check("empty");
-  await shown.field("old").fill("{}");
+  await shown.fill("old", "{}");
   await page.getByText("Waiting for New.").waitFor();
   await check("one side");
   await page.getByRole("button", { name: "Shortcuts", exact: true }).click();

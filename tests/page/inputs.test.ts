@@ -84,7 +84,7 @@ describe("pasted text", () => {
   });
 
   test("a value pasted into YAML does not replace the document", async () => {
-    await shown.field("old").fill("ports: ");
+    await shown.fill("old", "ports: ");
     await shown.paste("[80]");
     expect(await shown.text("old")).toBe("ports: [80]");
   });

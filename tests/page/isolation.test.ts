@@ -80,7 +80,7 @@ test("revealed values are redacted as soon as the rules become invalid", { tags:
   await shown.page.getByRole("button", { name: "Show the values of password" }).first().click();
   await expect.poll(() => shown.row("password").innerText()).toContain("correct horse");
   await shown.openOptions();
-  await shown.field("rules").fill("{oops");
+  await shown.fill("rules", "{oops");
   await shown.page.locator("#rules-problem .problem").waitFor();
   await expect.poll(() => shown.row("password").innerText()).not.toContain("horse");
   expect(

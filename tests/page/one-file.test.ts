@@ -11,7 +11,7 @@ import { afterAll, describe, expect, test } from "vitest";
 import { pageFolder } from "../../scripts/build/built.mjs";
 import { serve } from "../../scripts/serve/serve.mjs";
 import { readRequest } from "../../www/src/embed-message.js";
-import { editorText, Site } from "../support/browser/page.js";
+import { editorText, fillEditor, Site } from "../support/browser/page.js";
 import { terraformPlan } from "../support/browser/plan.js";
 
 const site = await Site.open();
@@ -35,7 +35,7 @@ test("the single-file page compares a pair and a plan from disk, without request
   const title = page.locator(".plan-summary .totals, .verdict h2").first();
   await title.waitFor();
   expect(await title.innerText()).toMatch(/^Spurious replacement/);
-  await page.locator("#new-field").fill('{"partitions": 3}');
+  await fillEditor(page.locator("#new-field"), '{"partitions": 3}');
   await expect.poll(() => title.innerText()).toMatch(/^Replace/);
   await page.locator("#type").fill("aws_db_instance");
   await page.locator(".basis", { hasText: /\d/ }).waitFor();
@@ -135,9 +135,9 @@ describe("the frame", () => {
     const inputs = { old: '{"a": 1}', new: '{"a": 2}' };
     await post(page, { whyreplace: 1, kind: "show", inputs });
     await frame.locator(".verdict").waitFor();
-    await frame.locator("#new-field").fill('{"a": 1, "password": "secret"}');
+    await fillEditor(frame.locator("#new-field"), '{"a": 1, "password": "secret"}');
     await expect.poll(() => frame.locator("#unlisted-unchanged").innerText()).toBe("1 key unchanged");
-    await frame.locator("#new-field").fill('{"a": 2}');
+    await fillEditor(frame.locator("#new-field"), '{"a": 2}');
     await expect.poll(async () => (await told(page)).length).toBe(3);
     expect(JSON.stringify(await told(page))).not.toContain("password");
   });

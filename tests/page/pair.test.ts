@@ -172,7 +172,7 @@ describe("the editors", () => {
         .evaluateAll((all) => all.map((each) => JSON.parse(getComputedStyle(each, "::after").content)));
     await expect.poll(symbols).toEqual(["", "", "≈", "≠", "?", "○", ""]);
     expect(await shown.page.locator("tbody.row.destroy .path").allInnerTexts()).toEqual(["value"]);
-    await shown.field("new").fill("{");
+    await shown.fill("new", "{");
     await expect.poll(symbols).toEqual(["!"]);
   });
 

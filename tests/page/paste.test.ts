@@ -86,8 +86,8 @@ describe("a paste into a field with the user's text", () => {
 
   beforeEach(async () => {
     await clear();
-    await shown.field("old").fill(OWN);
-    await shown.field("new").fill(OWN);
+    await shown.fill("old", OWN);
+    await shown.fill("new", OWN);
   });
 
   test("replaces it if the paste is a whole document", async () => {
@@ -128,7 +128,7 @@ describe("a paste into a field with the user's text", () => {
 
 test("a second paste keeps an invalid first one, and a third replaces it", async () => {
   await clear();
-  await shown.field("old").fill("<html>");
+  await shown.fill("old", "<html>");
   await shown.page.locator("#old-problem .problem").waitFor();
   await shown.page.locator("h1").click();
   await shown.paste('{"a": 1}');
@@ -153,8 +153,8 @@ test("a document that is pasted into the type field goes to an editor", async ()
 
 test("a file goes to the side that its name indicates, and keeps the other side", async () => {
   await clear();
-  await shown.field("old").fill('{"a": 1}');
-  await shown.after(() => shown.field("new").fill('{"a": 2}'));
+  await shown.fill("old", '{"a": 1}');
+  await shown.after(() => shown.fill("new", '{"a": 2}'));
   await shown.page.evaluate(() => {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File(['{"a": 3}'], "after.json"));

@@ -50,8 +50,8 @@ describe("a plan is loaded", () => {
   });
 
   test("and closed: the earlier documents return", async () => {
-    await shown.field("old").fill('{"a": 1}');
-    await shown.after(() => shown.field("new").fill('{"a": 2}'));
+    await shown.fill("old", '{"a": 1}');
+    await shown.after(() => shown.fill("new", '{"a": 2}'));
     await inspector.showRow();
     const left = await shown.after(() => page.getByRole("button", { name: "Old and new" }).click());
     expect([left.verdict.action, await shown.text("new")]).toEqual(["update", '{"a": 2}']);

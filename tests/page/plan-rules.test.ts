@@ -96,7 +96,7 @@ describe("rules", () => {
   test("for an address override those for its type, and choices edit the matching section", async () => {
     await inspector.show();
     await shown.openOptions();
-    await shown.field("rules").fill('{"store_topic.events": {}}');
+    await shown.fill("rules", '{"store_topic.events": {}}');
     await inspector.open("store_topic.events");
     await inspector.compareAs("partitions", "integer");
     await expect
@@ -109,26 +109,26 @@ describe("rules", () => {
   test("with an error keep the last result, and show the error", async () => {
     await inspector.showRow();
     await shown.openOptions();
-    await shown.field("rules").fill("{,}");
+    await shown.fill("rules", "{,}");
     await page.locator("#rules-problem .problem").waitFor();
     expect(await shown.attributes(".staleness", "data-rules")).toEqual(["previous"]);
-    await shown.field("rules").fill(RULES);
+    await shown.fill("rules", RULES);
     await expect.poll(() => page.locator(".staleness").count()).toBe(0);
   });
 });
 
 test("a plan that comes while the rules have an error is shown without them", async () => {
   await shown.openOptions();
-  await shown.field("rules").fill('{"store_topic": {"partitions": "intger"}}');
+  await shown.fill("rules", '{"store_topic": {"partitions": "intger"}}');
   await inspector.showRow();
   const warning = page.locator(".staleness[data-rules=none]");
   await warning.waitFor();
   expect(await inspector.totals()).toBe(TOTALS);
   expect(await page.locator("#rules-problem").innerText()).toContain("integer");
-  await shown.field("rules").fill('{"store_topic": {"partitions": "intege"}}');
+  await shown.fill("rules", '{"store_topic": {"partitions": "intege"}}');
   await expect.poll(() => page.locator("#rules-problem").innerText()).toMatch(/intege\b/);
   expect(await warning.count()).toBe(1);
-  await shown.field("rules").fill(RULES);
+  await shown.fill("rules", RULES);
   await expect.poll(inspector.equivalentAddresses).toContain("store_topic.events");
   expect(await warning.count()).toBe(0);
 });

@@ -9,7 +9,7 @@ import { facts } from "whyreplace/provider-facts";
 import { isCustomType } from "../../www/src/engine/needs-facts.js";
 import { Hosts, slotted } from "../support/browser/host.js";
 import { Inspector } from "../support/browser/inspector.js";
-import { editorText, Site, type VerdictEvent } from "../support/browser/page.js";
+import { editorText, fillEditor, Site, type VerdictEvent } from "../support/browser/page.js";
 import { terraformPlan } from "../support/browser/plan.js";
 
 const site = await Site.open();
@@ -79,7 +79,7 @@ describe("the page, before the module has loaded,", () => {
 
   test("keeps typed text, and marks the example's verdict as stale", async () => {
     const { shown, page, release } = await open();
-    await shown.field("new").fill('{"shards": 2}');
+    await shown.fill("new", '{"shards": 2}');
     await page.locator(".stale .verdict").waitFor();
     release();
     await shown.row("shards").waitFor();
@@ -173,7 +173,7 @@ describe("a playground", () => {
   test("shows progress inside its box, and can cancel and retry", async () => {
     const { page, actions } = await show({ ...PAIR, precomputed: REPORT });
     const release = await holdModule(page);
-    await page.locator("#new-field").fill(PAIR.old);
+    await fillEditor(page.locator("#new-field"), PAIR.old);
     const isInside = await page.locator(".progress").evaluate((progress) => {
       const inner = progress.getBoundingClientRect();
       const outer = (progress.getRootNode() as ShadowRoot).host.getBoundingClientRect();

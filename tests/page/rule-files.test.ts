@@ -46,7 +46,7 @@ test.each(["resources.yml", "generated.yml", "pulumi-schema.json", "terraform-sc
 test("a whyreplace rule set applies after the existing rules, and can be undone", {
   tags: "feature",
 }, async () => {
-  await shown.after(() => shown.field("rules").fill('{"*": {"b": "set"}}'));
+  await shown.after(() => shown.fill("rules", '{"*": {"b": "set"}}'));
   const told = await shown.after(() => load(ruleSet("ours.json", { "*": { a: "integer", b: "ignore" } })));
   expect(told.verdict.action).toBe("no-op");
   expect(await rules()).toEqual({ "*": { a: "integer", b: ["set", "ignore"] } });

@@ -521,7 +521,7 @@ describe("links opened after loading", () => {
     await go("#v1.x");
     await shown.page.locator(".failure").waitFor();
     expect(await shown.page.locator(".verdict").count()).toBe(1);
-    await shown.field("new").fill('{"partitions": "7"}');
+    await shown.fill("new", '{"partitions": "7"}');
     await expect.poll(() => shown.page.locator(".failure").count()).toBe(0);
   });
 

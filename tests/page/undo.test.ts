@@ -139,7 +139,7 @@ describe("undo", () => {
     const states = [await inputs()];
     for (const step of [
       () => pasteOnPage(PAIR.old).then(() => shown.field("new").waitFor()),
-      () => shown.after(() => shown.field("new").fill(PAIR.new)),
+      () => shown.after(() => shown.fill("new", PAIR.new)),
       () => shown.after(() => shown.classify("a", "immutable")),
       () => shown.after(() => button("Swap").click()),
     ]) {
@@ -282,7 +282,7 @@ describe("leaving the page", () => {
   });
 
   test("asks for an edited example, until the edit is undone", async () => {
-    await shown.after(() => shown.field("new").fill(PAIR.new));
+    await shown.after(() => shown.fill("new", PAIR.new));
     expect(await warns()).toBe(true);
     await shown.after(() => press("Control+z"));
     expect(await warns()).toBe(false);
@@ -296,7 +296,7 @@ describe("leaving the page", () => {
     await shown.clear();
     expect(await warns()).toBe(false);
     await shown.openOptions();
-    await shown.field("rules").fill('{"*": {"a": "immutable"}}');
+    await shown.fill("rules", '{"*": {"a": "immutable"}}');
     expect(await warns()).toBe(true);
   });
 

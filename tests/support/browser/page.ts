@@ -179,6 +179,11 @@ export class Shown {
     return editorText(this.field(name));
   }
 
+  /** Replaces the text in an editor. */
+  fill(name: "old" | "new" | "rules", text: string): Promise<void> {
+    return fillEditor(this.field(name), text);
+  }
+
   /** Clears both tabs, and goes to the "Old and new" tab. */
   async clear(): Promise<void> {
     const tab = this.page.getByRole("button", { name: "Old and new" });
@@ -357,6 +362,15 @@ export function editorText(field: Locator): Promise<string> {
       ? ""
       : [...content.querySelectorAll(".cm-line")].map((line) => line.textContent).join("\n"),
   );
+}
+
+/**
+ * Replaces an editor's text from the keyboard. Playwright's `fill` selects in the DOM, which CodeMirror notices only later. If the
+ * page renders in between, the selection is lost and the old text stays.
+ */
+export async function fillEditor(field: Locator, text: string): Promise<void> {
+  await field.press("ControlOrMeta+a");
+  await field.page().keyboard.insertText(text);
 }
 
 /** The action of each outcome in the verdict area of a page or an element. */
