@@ -27,11 +27,12 @@ export function editing(
   { tool, target, when, recurring, externalModule }: AdviceContext,
   prose: (phrases: EditPhrases) => Prose,
 ): Wording {
+  const syntax = tool.syntax ?? YAML;
   const properties = edit.properties.map(withinDepth);
   const isCode =
     edit.isLiteral &&
     externalModule === null &&
-    properties.every(({ recorded }) => recorded !== null && canWrite(tool.syntax ?? YAML, recorded));
+    properties.every(({ recorded }) => recorded !== null && canWrite(syntax, recorded));
   const snippets = (isCode && tool.assign?.(target, edit)) || [];
 
   // A report prints the snippet only of a fix that is recommended or recurring.
@@ -41,15 +42,21 @@ export function editing(
   // A value to copy would take the place of the reference.
   const isReferenced = edit.source !== null && when === "recommended";
   const setTo = (isUndo: boolean) =>
-    setText({ ...edit, properties }, showsCode || isComputed || isReferenced, isUndo, tool.syntax ?? YAML) +
+    setText({ ...edit, properties }, showsCode || isComputed || isReferenced, isUndo, syntax) +
     placeText(edit, externalModule);
+  const correction = isReferenced && !isComputed ? expressionText({ ...edit, properties }, syntax) : null;
 
   const option = ignoreOptionText(edit.ignorable, tool);
   const ignore = option && `add ${option}`;
 
   const cost = tool.editCaveat?.(target, { ...edit, properties, isLiteral: isCode });
   return {
-    ...prose({ names: attributeNames(properties), set: setTo(false), restore: setTo(true), ignore }),
+    ...prose({
+      names: attributeNames(properties),
+      set: correction ?? setTo(false),
+      restore: setTo(true),
+      ignore,
+    }),
     cost,
     snippets,
   };
@@ -83,6 +90,17 @@ function setText(
     ? joined(assignments)
     : `${namesIn(kept)} to ${its} ${isUndo ? `previous ${value}` : `${value} in state`}`;
   return `Set ${values}${removed.length > 0 ? ` and remove ${namesIn(removed)}` : ""}`;
+}
+
+/** Keeps a reference, and gives the result that its expression must have. Null unless one short value fits every instance. */
+function expressionText({ properties, source, isPerInstance }: Edit, syntax: Syntax): string | null {
+  const [property, ...others] = properties;
+  if (source === null || property === undefined || others.length > 0 || isPerInstance) return null;
+  if (property.isUnset || isElement(property) || property.form === "block") return null;
+
+  const [value] = inlineValue(property, syntax);
+  if (value === undefined || value.length > MAX_INLINE_LENGTH) return null;
+  return `Change the expression for ${namesIn([property])}, which uses ${code(source.address)}, so that it gives ${code(value)}`;
 }
 
 /** The values are in a JSON document, whatever the tool's language is. */

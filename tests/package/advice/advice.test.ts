@@ -286,6 +286,14 @@ describe("Terraform", () => {
     );
   });
 
+  test("a spurious change of a referenced value keeps the reference, and gives the result to produce", () => {
+    const [fix] = terraform(FROM_VARIABLE).fixes;
+    expect(fix).toMatchObject({ kind: "keep", when: "recommended", snippets: [] });
+    expect(fix?.summary).toMatchInlineSnapshot(
+      `"Change the expression for \`port\`, which uses \`var.v\`, so that it gives \`"80"\`."`,
+    );
+  });
+
   test("one instance's value is not written into a shared definition", () => {
     const instances = [1, 2].map((port) => replaced(`acme_app.main[${port}]`, "port", `${port}`, `${port}0`));
     expect(review(planOf(instances)).resources[0]?.fixes[0]).toMatchObject({ kind: "keep", snippets: [] });
