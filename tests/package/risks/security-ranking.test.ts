@@ -583,3 +583,24 @@ test("a new grant does not hide a removed safeguard in the summary", () => {
     `"May weaken security: adds \`s3:*\` in \`aws_iam_policy.a\` and removes \`aws_s3_bucket_public_access_block.b\`."`,
   );
 });
+
+test("a security setting that is known only after apply may change, and a known one changes", () => {
+  const before = policy(allow("s3:GetObject", "arn:aws:s3:::logs/*"));
+  const edited = change(
+    "aws_iam_policy.edited",
+    before,
+    policy(allow("s3:GetObject", "arn:aws:s3:::audit/*")),
+  );
+  const deferred = {
+    ...change("aws_iam_policy.deferred", before, {}),
+    change: { after_unknown: '{"policy": true}' },
+  };
+
+  const lines = toText(review(planOf([deferred, edited]))).split("\n");
+  expect(lines.filter((line) => line.startsWith("Security"))).toMatchInlineSnapshot(`
+    [
+      "Security settings change: policy of aws_iam_policy.edited.",
+      "Security settings may change: policy of aws_iam_policy.deferred.",
+    ]
+  `);
+});

@@ -1,14 +1,16 @@
 // Formats security notices.
 
-import type { SecurityChange } from "../../../generated/types.js";
+import type { DiffRow, SecurityChange } from "../../../generated/types.js";
 import { happensTo } from "../../../model/actions.js";
 import type { Resource } from "../../../model/report.js";
-import { covers } from "../../../model/rows.js";
+import { covers, rowsOf } from "../../../model/rows.js";
 import { qualifiedName } from "../../../model/stacks.js";
+import { groupBy } from "../../../text/collections.js";
 import { firstSegments } from "../../../text/path-syntax.js";
 import { capitalize } from "../../../text/strings.js";
 import { code, enumerate, rich } from "../../rich-text.js";
 import type { RichText } from "../../types.js";
+import { isUnknown } from "../../values/fold.js";
 import { displayPath } from "../../values/json-format.js";
 import { existingHolders, type Risks } from "../summary/risks.js";
 import { displayName } from "./labels.js";
@@ -35,9 +37,19 @@ export function securityFacts(risks: Risks): RichText[] {
   const holders = holderNames(risks.get("access") ?? []);
   if (holders.length > 0) facts.push(rich`Access changes for ${enumerate(holders, code)}.`);
 
-  const unjudged = risks.get("unjudged");
-  if (unjudged) facts.push(rich`Security settings change: ${enumerate(unjudged, changedSettings)}.`);
+  const unjudged = groupBy(risks.get("unjudged") ?? [], hasOnlyUnknownSettings);
+  const [known, unknown] = [unjudged.get(false), unjudged.get(true)];
+  if (known) facts.push(rich`Security settings change: ${enumerate(known, changedSettings)}.`);
+  if (unknown) facts.push(rich`Security settings may change: ${enumerate(unknown, changedSettings)}.`);
   return facts;
+}
+
+/** A setting that is known only after apply can turn out to be the same. */
+function hasOnlyUnknownSettings(resource: Resource): boolean {
+  const isSetting = (row: DiffRow) =>
+    resource.securityChanges.some(({ path }) => covers(path, row.path) || covers(row.path, path));
+  const rows = rowsOf(resource).filter(isSetting);
+  return rows.length > 0 && rows.every(isUnknown);
 }
 
 /** A role that is itself removed has no access left to change. */
