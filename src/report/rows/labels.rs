@@ -48,7 +48,7 @@ impl PathLabel {
 
     /// The context of the innermost element, and of outer ones without a name.
     /// Context that distinguishes nothing still says what a security setting applies to.
-    pub fn context(&self, is_security_setting: bool) -> Option<Vec<ElementContext>> {
+    pub fn context(&self, is_security_setting: &dyn Fn() -> bool) -> Option<Vec<ElementContext>> {
         let is_described =
             |element: &Rc<LabeledElement>| element.identity.is_named || !element.identity.context.is_empty();
         let innermost = self.0.iter().rposition(is_described)?;
@@ -56,8 +56,8 @@ impl PathLabel {
         let mut context = Vec::new();
         for (index, element) in self.0.iter().enumerate() {
             let values = &element.identity.context;
-            let is_telling = element.identity.is_distinguished || is_security_setting;
-            if !values.is_empty() && is_telling && (index == innermost || !element.identity.is_named) {
+            let is_candidate = !values.is_empty() && (index == innermost || !element.identity.is_named);
+            if is_candidate && (element.identity.is_distinguished || is_security_setting()) {
                 context.push(ElementContext { element: element.path.to_string(), values: values.clone() });
             }
         }

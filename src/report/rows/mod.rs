@@ -404,10 +404,10 @@ fn row_of(
         evidence: difference.assessment.evidence.clone(),
         forces_replace: difference.forces_replace,
         computed: (is_unknown || difference.consequence.is_some()) && (facts.is_computed)(difference),
-        context: label.context(
-            reviewed.knowledge().security_sensitive(&difference.path).is_some()
-                || is_in_statement(&difference.path),
-        ),
+        context: label.context(&|| {
+            is_in_statement(&difference.path)
+                || reviewed.knowledge().security_sensitive(&difference.path).is_some()
+        }),
         effect: None,
         moves: None,
     }

@@ -29,8 +29,7 @@ export const isDeferredDocument = (resource: Resource): boolean =>
 export function editedDocuments(documents: readonly Resource[], resources: readonly Resource[]): Resource[] {
   if (documents.length === 0) return [];
 
-  const policies = new Map(resources.filter(modifiesObject).map((each) => [each, oldStatements(each)]));
-  const holders = [...policies.keys()].filter((each) => policies.get(each)?.length);
+  const policies = new OldPolicies(resources);
   const statements = new Map(documents.map((each) => [each, newStatements(each)]));
   const allNew = [...statements.values()].flatMap((all) => all ?? []);
 
@@ -38,7 +37,7 @@ export function editedDocuments(documents: readonly Resource[], resources: reado
     const own = statements.get(document);
     if (!own) return true;
 
-    const old = usersOf(document, holders).flatMap((each) => policies.get(each) ?? []);
+    const old = policies.nearestTo(document);
     const isNew = (statement: Statement) => !old.some((before) => matches(statement, before));
     const isLostDeny = (before: Statement) =>
       before.get("Effect")?.[0] === "Deny" && !allNew.some((statement) => matches(statement, before));
@@ -46,14 +45,34 @@ export function editedDocuments(documents: readonly Resource[], resources: reado
   });
 }
 
-/** The nearest policies that may come from a document. It can also reach one through other documents and modules. */
-function usersOf({ address }: Resource, holders: readonly Resource[]): readonly Resource[] {
-  const direct = holders.filter(({ parents }) => parents.some(({ from }) => from === address));
-  if (direct.length > 0) return direct;
+/** Reads a resource's policies only when they are needed, because that builds its rows. */
+class OldPolicies {
+  readonly #modified: Resource[];
+  readonly #byModule: Map<string, Resource[]>;
+  readonly #statements = new Map<Resource, Statement[]>();
 
-  const module = modulesOf(address);
-  const inModule = holders.filter((each) => modulesOf(each.address) === module);
-  return inModule.length > 0 ? inModule : holders;
+  constructor(resources: readonly Resource[]) {
+    this.#modified = resources.filter(modifiesObject);
+    this.#byModule = groupBy(this.#modified, ({ address }) => modulesOf(address));
+  }
+
+  /** The statements of the nearest policies that may come from a document. It can also reach one through other documents and modules. */
+  nearestTo({ address }: Resource): Statement[] {
+    const dependents = this.#modified.filter(({ parents }) => parents.some(({ from }) => from === address));
+    const inModule = this.#byModule.get(modulesOf(address)) ?? [];
+
+    for (const candidates of [dependents, inModule, this.#modified]) {
+      const statements = candidates.flatMap((each) => this.#of(each));
+      if (statements.length > 0) return statements;
+    }
+    return [];
+  }
+
+  #of(resource: Resource): Statement[] {
+    const statements = this.#statements.get(resource) ?? oldStatements(resource);
+    this.#statements.set(resource, statements);
+    return statements;
+  }
 }
 
 /** Whether the statements are equal in all that is known of the new one. */
