@@ -1599,7 +1599,7 @@ omitsUnchanged: boolean,
  */
 inTruncatedLog?: boolean, 
 /**
- * What its imports from the other given stacks refer to.
+ * The resource behind each value that it imports from another given stack.
  */
 importNames?: Array<ImportName>, 
 /**

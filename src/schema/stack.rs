@@ -22,7 +22,7 @@ pub struct Stack {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(test, ts(as = "Option<bool>", optional))]
     pub in_truncated_log: bool,
-    /// What its imports from the other given stacks refer to.
+    /// The resource behind each value that it imports from another given stack.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, ts(as = "Option<Vec<ImportName>>", optional))]
     pub import_names: Vec<ImportName>,

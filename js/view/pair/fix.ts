@@ -79,38 +79,47 @@ function editSections(
   normalizable: readonly PairEdit[],
   options: VerdictOptions,
 ): PairFixSection[] {
-  const limit = limitOf("pairAttributes", options);
   const groups = [...groupBy(edits, ({ when }) => when)];
-  const rest =
-    remaining.length === 0
-      ? []
-      : rich`After that, ${keysText(remaining)} still ${remaining.length === 1 ? "differs" : "differ"}.`;
-  const forcing = unavoidable.length + edits.filter(({ forcesReplace }) => forcesReplace).length;
+  const forcingCount = unavoidable.length + edits.filter(({ forcesReplace }) => forcesReplace).length;
 
   return groups.map(([when, group], index): PairFixSection => {
-    const isMixed = group.some(({ forcesReplace }) => !forcesReplace);
-    const marker = forcing === 1 ? " to avoid the replacement" : " (forces replacement)";
-    const line = (edit: PairEdit) => rich`${editText(edit)}${isMixed && edit.forcesReplace ? marker : ""}`;
+    const isRecommended = when === "recommended";
+    const isWorkaround = isRecommended && normalizable.length > 0;
 
-    const action = when === "recommended" ? "Edit" : "Revert";
-    const isWorkaround = normalizable.length > 0 && when === "recommended";
+    // The page states a few conversions in one sentence, instead of listing them.
     const areNamed = isWorkaround && group.length === normalizable.length;
-    const sentence = options.surface === "page" ? conversionText(group, areNamed) : null;
-    const listed = sentence ? [] : group;
+    const conversion = options.surface === "page" ? conversionText(group, areNamed) : null;
+    const action = isRecommended ? "Edit" : "Revert";
+
+    const sentences = [conversion ?? rich`${action} ${pluralize(group.length, "key")} in New.`];
+    if (index === groups.length - 1 && remaining.length > 0) sentences.push(remainderText(remaining));
+    if (when === "if-unintended" && unavoidable.length > 0)
+      sentences.push(rich`That alone does not avoid the replacement.`);
 
     return {
-      label: when === "recommended" ? "Fix" : "If unintended",
+      label: isRecommended ? "Fix" : "If unintended",
       ...(isWorkaround && { label: "Workaround", isWorkaround }),
-      text: joinRich([
-        sentence ?? rich`${action} ${pluralize(group.length, "key")} in New.`,
-        index === groups.length - 1 ? rest : [],
-        when === "if-unintended" && unavoidable.length > 0
-          ? rich`That alone does not avoid the replacement.`
-          : [],
-      ]),
-      edits: { items: listed.slice(0, limit).map(line), omitted: Math.max(0, listed.length - limit) },
+      text: joinRich(sentences),
+      edits: editList(conversion ? [] : group, forcingCount, options),
     };
   });
+}
+
+const remainderText = (paths: PairFix["remaining"]): RichText =>
+  rich`After that, ${keysText(paths)} still ${paths.length === 1 ? "differs" : "differ"}.`;
+
+/** Marks the edits of keys that force replacement, unless all of them do. `forcingCount` counts such keys in the whole resource. */
+function editList(
+  edits: readonly PairEdit[],
+  forcingCount: number,
+  options: VerdictOptions,
+): Truncated<RichText> {
+  const isMixed = edits.some(({ forcesReplace }) => !forcesReplace);
+  const marker = forcingCount === 1 ? " to avoid the replacement" : " (forces replacement)";
+  const line = (edit: PairEdit) => rich`${editText(edit)}${isMixed && edit.forcesReplace ? marker : ""}`;
+
+  const limit = limitOf("pairAttributes", options);
+  return { items: edits.slice(0, limit).map(line), omitted: Math.max(0, edits.length - limit) };
 }
 
 export const editLines = ({ items, omitted }: Truncated<RichText>): RichText[] => [

@@ -61,31 +61,31 @@ pub fn gives_value(
         return false;
     };
 
-    let member = |document: &Document, name: &str| document.member(document.root(), name);
-    let property_has = |document: &Document, text: &Vec<u8>| {
-        let node = member(document, property);
-        let mut texts = node.into_iter().flat_map(|node| document.descendants(node));
-        texts.any(|inner| scalar(document, inner).as_ref() == Some(text))
-    };
-
     let Some(attribute) = attribute else {
         // Pulumi does not name the attribute, so look for any value that changes in both, such as a config map's name.
-        let texts = |document: &Document| -> BTreeSet<Vec<u8>> {
-            let all = document.descendants(document.root()).filter_map(|node| scalar(document, node));
-            all.filter(|text| text.len() >= MIN_PART_LENGTH).gather()
-        };
-        let [before, after] = [&given.old, &given.new].map(|document| texts(document));
-        let follows = |texts: &BTreeSet<Vec<u8>>, others: &BTreeSet<Vec<u8>>, document: &Document| {
-            texts.iter().any(|text| !others.contains(text) && property_has(document, text))
-        };
+        let [before, after] = [&given.old, &given.new].map(|document| long_texts(document));
         return source.tool.references == ReferenceDetail::Property
-            && follows(&before, &after, &taken.old)
-            && follows(&after, &before, &taken.new);
+            && before.difference(&after).any(|lost| property_has(&taken.old, property, lost))
+            && after.difference(&before).any(|gained| property_has(&taken.new, property, gained));
     };
 
-    let value = |document: &Document| member(document, attribute).and_then(|node| scalar(document, node));
+    let value = |document: &Document| scalar(document, document.member(document.root(), attribute)?);
     let (Some(before), Some(after)) = (value(&given.old), value(&given.new)) else { return false };
-    before != after && property_has(&taken.old, &before) && property_has(&taken.new, &after)
+    before != after
+        && property_has(&taken.old, property, &before)
+        && property_has(&taken.new, property, &after)
+}
+
+/// Whether a top-level property is this scalar, or has it at any depth.
+fn property_has(document: &Document, property: &str, text: &[u8]) -> bool {
+    let Some(node) = document.member(document.root(), property) else { return false };
+    document.descendants(node).any(|inner| scalar(document, inner).as_deref() == Some(text))
+}
+
+/// The scalars of a document that are too long to match by chance.
+fn long_texts(document: &Document) -> BTreeSet<Vec<u8>> {
+    let all = document.descendants(document.root()).filter_map(|node| scalar(document, node));
+    all.filter(|text| text.len() >= MIN_PART_LENGTH).gather()
 }
 
 /// The old scalars at every unknown position, or `None` if one of them had no value.

@@ -19,6 +19,32 @@ fn shared_end(from: &[AddressPart], to: &[AddressPart]) -> usize {
     from.iter().rev().zip(to.iter().rev()).take_while(|(one, other)| one == other).count()
 }
 
+/// The moves of a whole module or resource that would take one address to the other, widest first.
+///
+/// For `module.a[0].db.main` and `module.b[0].db.main`, they are `module.a` to `module.b`, and then `module.a[0]` to `module.b[0]`.
+fn enclosing_moves(from: &str, to: &str) -> Vec<AddressMove> {
+    let (from, to) = (address_parts(from), address_parts(to));
+    let max_cut = shared_end(&from, &to).min(from.len().min(to.len()).saturating_sub(2));
+
+    // Cut off the shared end, longest first. A module or a resource is two parts.
+    let mut moves = Vec::new();
+    for cut in (0..=max_cut / 2).rev().map(|pairs| pairs * 2) {
+        let [from, to] = [&from, &to].map(|parts| &parts[..parts.len() - cut]);
+        let (Some(old), Some(new)) = (from.last(), to.last()) else { break };
+        let has_same_key = old.instance == new.instance && !old.instance.is_empty();
+
+        let [from, to] = [from, to].map(address_of);
+        if has_same_key {
+            let [from, to] = [&from, &to].map(|address| without_last_key(address).to_owned());
+            moves.push(AddressMove { from, to });
+        }
+        if cut > 0 {
+            moves.push(AddressMove { from, to });
+        }
+    }
+    moves
+}
+
 pub fn without_last_key(address: &str) -> &str {
     let key = address_parts(address).last().map_or(0, |part| part.instance.len());
     &address[..address.len() - key]
@@ -106,27 +132,14 @@ impl<'o> Blocks<'o> {
             return None;
         }
 
-        let (from, to) = (address_parts(&old.address), address_parts(&new.address));
-        let max_cut = shared_end(&from, &to).min(from.len().min(to.len()).saturating_sub(2));
-        // Cut off the shared end, longest first. A module or a resource is two parts.
-        for cut in (0..=max_cut / 2).rev().map(|pairs| pairs * 2) {
-            let [from, to] = [&from, &to].map(|parts| &parts[..parts.len() - cut]);
-            let has_same_key =
-                from.last()?.instance == to.last()?.instance && !from.last()?.instance.is_empty();
-            let [from, to] = [from, to].map(address_of);
-            let all_instances = has_same_key.then(|| (without_last_key(&from), without_last_key(&to)));
-            let one_module = (cut > 0).then_some((from.as_str(), to.as_str()));
-
-            for (from, to) in all_instances.into_iter().chain(one_module) {
-                let key = in_stack(old, &format!("{from}\n{to}"));
-                let whole = AddressMove { from: from.to_owned(), to: to.to_owned() };
-                if !self.wholes.contains_key(&key) {
-                    let covered = self.covered(matching, old, &whole);
-                    self.wholes.insert(key.clone(), covered);
-                }
-                if !self.wholes[&key].is_empty() {
-                    return Some((whole, &self.wholes[&key]));
-                }
+        for whole in enclosing_moves(&old.address, &new.address) {
+            let key = in_stack(old, &format!("{}\n{}", whole.from, whole.to));
+            if !self.wholes.contains_key(&key) {
+                let covered = self.covered(matching, old, &whole);
+                self.wholes.insert(key.clone(), covered);
+            }
+            if !self.wholes[&key].is_empty() {
+                return Some((whole, &self.wholes[&key]));
             }
         }
         None

@@ -19,6 +19,15 @@ use std::collections::BTreeSet;
 /// The most properties that a set names as still updated.
 const MAX_REMAINING: usize = 20;
 
+/// The move that saves an object: its own, or that of a parent.
+#[derive(Clone, Copy)]
+struct Credit {
+    /// The index of the move's set.
+    number: usize,
+    /// The object that is moved.
+    member: ChangeId,
+}
+
 struct Decider<'o> {
     objects: &'o Objects<'o>,
     blocks: Blocks<'o>,
@@ -274,20 +283,24 @@ impl Decider<'_> {
         sets: &mut [MoveSet],
         effects: &mut [Option<MoveEffect>],
     ) {
-        // The set and the member that each kept slot counts for.
-        let mut origins = vec![None; effects.len()];
+        let mut credits: Vec<Option<Credit>> = vec![None; effects.len()];
         for slot in predicted.order.iter().copied() {
             let (Some(kept), Some(object)) = (&predicted.kept[slot], recommended.occupant(slot)) else {
                 continue;
             };
             let is_moved = object != slot;
 
-            let direct =
-                if is_moved { effects[object].as_ref().map(|effect| (effect.set, object)) } else { None };
-            let inherited = || kept.parents.iter().filter_map(|(_, parent)| origins[*parent]);
-            let Some((number, member)) = direct.or_else(|| inherited().next()) else { continue };
-            let is_joint = inherited().any(|(other, _)| other != number || sets[other].is_joint);
-            origins[slot] = Some((number, member));
+            // Parents come first in the order, so they are already credited.
+            let inherited: Vec<Credit> =
+                kept.parents.iter().filter_map(|(_, parent)| credits[*parent]).collect();
+            let credit = match &effects[object] {
+                Some(effect) if is_moved => Some(Credit { number: effect.set, member: object }),
+                _ => inherited.first().copied(),
+            };
+            credits[slot] = credit;
+            let Some(Credit { number, member }) = credit else { continue };
+            let is_joint =
+                inherited.iter().any(|other| other.number != number || sets[other.number].is_joint);
 
             let set = &mut sets[number];
             let is_avoided = self.objects.is_destroyed(object);

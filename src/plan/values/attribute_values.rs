@@ -201,7 +201,7 @@ impl ValueLister<'_> {
             return AttributeOrigin::Computed;
         }
 
-        // What is created matters whether or not it was written out.
+        // A new resource shows its defaults too, because a default such as public access can be a risk.
         if self.is_created {
             return AttributeOrigin::Set;
         }
