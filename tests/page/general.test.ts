@@ -2,7 +2,7 @@
 /** @module-tag thorough */
 
 import { beforeEach, describe, expect, test } from "vitest";
-import { onDisk, Site, violations } from "../support/browser/page.js";
+import { LARGE_INPUT, onDisk, Site, violations } from "../support/browser/page.js";
 
 const site = await Site.open();
 const shown = await site.tab();
@@ -352,7 +352,8 @@ describe("documents that cannot be read", () => {
   });
 });
 
-test("compares two documents of 10 MB", async () => {
+test("compares two documents of 10 MB", LARGE_INPUT, async () => {
+  shown.allowSlowSteps();
   const written = (name: string, changed: number) => {
     const item = (at: number) => `{"id":${at},"name":"item ${at}","on":${at !== changed},"tags":["a"]}`;
     const text = `{"items":[${Array.from({ length: 175_000 }, (_, at) => item(at)).join(",\n")}]}`;

@@ -57,7 +57,7 @@ test("the HTML report shows markup as text, and makes no request", async () => {
   await page.goto(url);
   expect(await (await new Inspector(page).open()).innerText()).toContain(MARKUP);
   expect(await page.title()).toBe(MARKUP);
-  expect(await page.locator("body > header").innerText()).toContain("Gate failed (--fail-on");
+  expect(await page.locator("body > header .gate.failed").innerText()).toContain("Gate failed (--fail-on");
   await shown.openExport("markdown");
   expect(requests).toEqual([url]);
 });

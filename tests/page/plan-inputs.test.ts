@@ -3,9 +3,10 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { oneLine, sharedInspector } from "../support/browser/inspector.js";
+import { oneLine, PageInspector, sharedInspector } from "../support/browser/inspector.js";
 import { violations } from "../support/browser/page.js";
 import { alikePlan, calmPlan, ROWS, TOTALS, terraformPlan } from "../support/browser/plan.js";
+import { planOf, REPLACE } from "../support/plans.js";
 
 const { site, shown, page, inspector } = await sharedInspector();
 
@@ -251,4 +252,50 @@ test("no request is made while a plan is analyzed", async () => {
   const stored = () => [Object.keys(localStorage), sessionStorage.length];
   expect(await page.evaluate(stored)).toEqual([[], 0]);
   await page.context().setOffline(false);
+});
+
+/** Delays what the worker sends after a plan's totals, until the window gets a `release` event. */
+function holdAnalysis(): void {
+  window.Worker = class extends Worker {
+    constructor(url: string | URL, options?: WorkerOptions) {
+      super(url, options);
+      let isHeld = false;
+      this.addEventListener("message", (event) => {
+        const { data } = event;
+        if (isHeld && event.isTrusted) {
+          event.stopImmediatePropagation();
+          addEventListener("release", () => this.dispatchEvent(new MessageEvent("message", { data })));
+        }
+        isHeld ||= "totals" in data;
+      });
+      addEventListener("release", () => {
+        isHeld = false;
+      });
+    }
+  };
+}
+
+test("a plan's totals are shown while it is still analyzed", async () => {
+  const context = await site.context();
+  await context.addInitScript(holdAnalysis);
+  const own = new PageInspector(await site.page(context));
+  const early = own.page.locator(".early-totals");
+
+  await own.paste(terraformPlan());
+  expect(await early.innerText()).toBe(TOTALS);
+  expect(await own.addresses()).toEqual([]);
+
+  await own.page.evaluate(() => dispatchEvent(new Event("release")));
+  await own.loaded();
+  expect([await own.totals(), await early.count()]).toEqual([TOTALS, 0]);
+});
+
+test("a replacement whose data is not copied is marked as a risk", async () => {
+  const database = (engine: string) =>
+    JSON.stringify({ engine, skip_final_snapshot: false, final_snapshot_identifier: "last" });
+  const change = { replace_paths: '[["engine"]]' };
+  const sides = { before: database("mysql"), after: database("postgres") };
+  await inspector.show(planOf([{ address: "aws_db_instance.main", actions: REPLACE, ...sides, change }]));
+
+  expect(await inspector.texts(".resource[data-loss=not-copied] .address")).toEqual(["aws_db_instance.main"]);
 });

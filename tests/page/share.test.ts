@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { beforeEach, describe, expect, test } from "vitest";
 import { Inspector } from "../support/browser/inspector.js";
-import { Shown, Site, violations } from "../support/browser/page.js";
+import { LARGE_INPUT, Shown, Site, violations } from "../support/browser/page.js";
 import { alikePlan, terraformPlan, UNCHANGED_VALUE, WITH_UNCHANGED_VALUE } from "../support/browser/plan.js";
 import { PLANS, SECRET_BY_RULE, tracesIn } from "../support/canaries.js";
 
@@ -388,7 +388,8 @@ describe("link length", () => {
     expect((await field().inputValue()).length).toBeLessThan(1000);
   });
 
-  test("a 9 MB plan is refused, and the page keeps working", async () => {
+  test("a 9 MB plan is refused, and the page keeps working", LARGE_INPUT, async () => {
+    shown.allowSlowSteps();
     const plan = terraformPlan(26_000);
     expect(plan.length).toBeGreaterThan(9_000_000);
     await openPlan(plan);

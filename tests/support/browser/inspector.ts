@@ -95,7 +95,7 @@ export class Inspector {
 }
 
 /** The inspector of the standalone page. */
-class PageInspector extends Inspector {
+export class PageInspector extends Inspector {
   constructor(private readonly shown: Shown) {
     super(shown.page);
   }
