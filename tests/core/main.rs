@@ -21,5 +21,6 @@ mod rule_files;
 mod secrets;
 mod suggestions;
 mod support;
+mod templates;
 mod three_way;
 mod words;
