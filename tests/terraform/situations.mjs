@@ -68,6 +68,11 @@ export const SITUATIONS = [
     name: "JSON with another layout",
     before: trigger(String.raw`"{ \"a\": 1, \"b\": [2, 3] }"`),
     after: trigger("jsonencode({ b = [2, 3], a = 1 })"),
+    manual: {
+      advice: /to its value in state/,
+      from: "jsonencode({ b = [2, 3], a = 1 })",
+      to: String.raw`"{ \"a\": 1, \"b\": [2, 3] }"`,
+    },
   },
   { name: "another value", before: trigger('"v1"'), after: trigger('"v2"') },
   {
