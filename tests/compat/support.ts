@@ -28,6 +28,14 @@ export const TOPIC = "--type topic --rules rules.json";
 export const cli = (args: string, input: string | Uint8Array = ""): CliResult =>
   runCliIn(join(FIXTURES, "input"), args.split(" "), { input });
 
+/** The current names of each kind that a release's `surface.json` records. */
+export const publicNames = (): [string, string[]][] =>
+  Object.entries({
+    exports: Object.keys(api),
+    subpaths: Object.keys(require("whyreplace/package.json").exports),
+    words: api.catalogue().map(({ name }) => name),
+  });
+
 export const missingNames = (saved: readonly string[], current: readonly string[]): string[] =>
   saved.filter((name) => !current.includes(name));
 

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { facts } from "whyreplace/provider-facts";
 import { migrateReport } from "#package/compat/migrate.js";
 import type { PlainPlan } from "#package/model/report.js";
-import { api, cli, fixture, lostFields, missingNames, require } from "./support.js";
+import { api, cli, fixture, lostFields, missingNames, publicNames } from "./support.js";
 
 const stored = JSON.parse(fixture("579668c5/modules-report.json")) as PlainPlan;
 const live = api.review(fixture("579668c5/modules-plan.json"));
@@ -30,13 +30,9 @@ const saved = (name: string) => JSON.parse(fixture(`579668c5/${name}.json`));
 /** In arguments, `@` is the input directory that this release shares with e588486, and `%` its own. */
 const run = (args: string) => cli(args.replaceAll("@", "../e588486/input/").replaceAll("%", "../579668c5/"));
 
-test.each(
-  Object.entries({
-    exports: Object.keys(api),
-    subpaths: Object.keys(require("whyreplace/package.json").exports),
-    words: api.catalogue().map(({ name }) => name),
-  }),
-)("public names: %s", (kind, current) => expect(missingNames(saved("surface")[kind], current)).toEqual([]));
+test.each(publicNames())("public names: %s", (kind, current) =>
+  expect(missingNames(saved("surface")[kind], current)).toEqual([]),
+);
 
 test("rule keyword ref(key)", () => {
   const { verdict } = compare(

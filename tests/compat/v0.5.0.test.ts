@@ -3,7 +3,7 @@
 
 import { expect, test } from "vitest";
 import { facts } from "whyreplace/provider-facts";
-import { api, cli, fixture, lostFields, missingNames, require } from "./support.js";
+import { api, cli, fixture, lostFields, missingNames, publicNames } from "./support.js";
 
 const { compare, gate, review } = api;
 const saved = (name: string) => JSON.parse(fixture(`146220ea/${name}.json`));
@@ -25,13 +25,9 @@ const UNTYPED_PAIR = "%function-old.json %function-new.json";
 const JUDGMENTS =
   /\.(fixes|fix|diagnostics|notes|evidence|suggestion|atStake|because|reasons|securityChanges|withRules|sources)$/;
 
-test.each(
-  Object.entries({
-    exports: Object.keys(api),
-    subpaths: Object.keys(require("whyreplace/package.json").exports),
-    words: api.catalogue().map(({ name }) => name),
-  }),
-)("public names: %s", (kind, current) => expect(missingNames(saved("surface")[kind], current)).toEqual([]));
+test.each(publicNames())("public names: %s", (kind, current) =>
+  expect(missingNames(saved("surface")[kind], current)).toEqual([]),
+);
 
 test("gate: failed", () => {
   const { result, resources, reasons } = gate(plan("gate"), { failOn: ["stateful"] });

@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from "vitest";
 import { facts } from "whyreplace/provider-facts";
-import { api, cli, fixture, lostFields, missingNames, require } from "./support.js";
+import { api, cli, fixture, lostFields, missingNames, publicNames } from "./support.js";
 
 const { compare, review } = api;
 const saved = (name: string) => JSON.parse(fixture(`da116776/${name}.json`));
@@ -13,13 +13,9 @@ const plan = (name: string) => review(fixture(`146220ea/${name}-plan.json`), { f
 const JUDGMENTS =
   /\.(fixes|fix|diagnostics|notes|evidence|suggestion|atStake|because|reasons|securityChanges|withRules|sources|rows|successorRows)$/;
 
-test.each(
-  Object.entries({
-    exports: Object.keys(api),
-    subpaths: Object.keys(require("whyreplace/package.json").exports),
-    words: api.catalogue().map(({ name }) => name),
-  }),
-)("public names: %s", (kind, current) => expect(missingNames(saved("surface")[kind], current)).toEqual([]));
+test.each(publicNames())("public names: %s", (kind, current) =>
+  expect(missingNames(saved("surface")[kind], current)).toEqual([]),
+);
 
 test("rows and objectName of a plan", () => {
   const [ledger] = plan("gate").resources;

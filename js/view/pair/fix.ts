@@ -1,7 +1,7 @@
 // Words the fix for two documents: one line for each key.
 
 import type { Conclusion, PairEdit, PairFix } from "../../generated/types.js";
-import { groupBy } from "../../text/collections.js";
+import { groupBy, truncate } from "../../text/collections.js";
 import { withWildcards } from "../../text/path-syntax.js";
 import { pluralize } from "../../text/strings.js";
 import { TOOL_ADVICE } from "../../tools/index.js";
@@ -118,8 +118,7 @@ function editList(
   const marker = forcingCount === 1 ? " to avoid the replacement" : " (forces replacement)";
   const line = (edit: PairEdit) => rich`${editText(edit)}${isMixed && edit.forcesReplace ? marker : ""}`;
 
-  const limit = limitOf("pairAttributes", options);
-  return { items: edits.slice(0, limit).map(line), omitted: Math.max(0, edits.length - limit) };
+  return truncate(edits, limitOf("pairAttributes", options), line);
 }
 
 export const editLines = ({ items, omitted }: Truncated<RichText>): RichText[] => [
