@@ -74,6 +74,16 @@ export const SITUATIONS = [
       to: String.raw`"{ \"a\": 1, \"b\": [2, 3] }"`,
     },
   },
+  {
+    name: "a variable that became a string, whose reference the fix keeps",
+    before: `variable "port" {\n  default = 8080\n}\n${trigger('{ port = var.port, zone = "eu-1" }')}`,
+    after: `variable "port" {\n  default = "8080"\n}\n${trigger('{ port = var.port, zone = "eu-1" }')}`,
+    manual: {
+      advice: /which uses `var.port`, so that it gives `\{ port = 8080, zone = "eu-1" \}`/,
+      from: "= var.port",
+      to: "= tonumber(var.port)",
+    },
+  },
   { name: "another value", before: trigger('"v1"'), after: trigger('"v2"') },
   {
     name: "a text that looks like code",
