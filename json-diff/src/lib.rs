@@ -5,6 +5,8 @@
 
 #![expect(clippy::inline_always, reason = "the crate is compiled for size, and its inner loops are measured")]
 
+#[cfg(target_family = "wasm")]
+mod allocator;
 pub mod asset_hash;
 pub mod diagnostic;
 pub mod diff;
@@ -14,9 +16,3 @@ pub mod path;
 pub mod path_set;
 pub mod pulumi_value;
 pub mod sort;
-
-/// Smaller and faster than the default allocator. It is compiled in the crate that declares it, and its speed
-/// affects everything.
-#[cfg(target_family = "wasm")]
-#[global_allocator]
-static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
