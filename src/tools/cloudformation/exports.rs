@@ -66,7 +66,7 @@ pub struct Importers<'p>(BTreeMap<(&'p str, &'p str), IndexSet<&'p str>>);
 impl<'p> Importers<'p> {
     pub fn new(producers: &'p Producers) -> Importers<'p> {
         let mut importers: BTreeMap<_, IndexSet<&str>> = BTreeMap::new();
-        for consumer in producers.0.iter().flatten() {
+        for consumer in producers.stacks().iter().flatten() {
             let is_import =
                 |call: &&Expr| matches!(call, Expr::Call(function, ..) if function == "Fn::ImportValue");
             for call in consumer.imports[OLD].iter().filter(is_import) {

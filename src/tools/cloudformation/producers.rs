@@ -16,6 +16,13 @@ pub struct Location {
     pub region: Expr,
 }
 
+impl Location {
+    fn may_be_in(&self, account: &Expr, region: &Expr) -> bool {
+        let may_be_same = |a: &Expr, b: &Expr| a.scalar().zip(b.scalar()).is_none_or(|(a, b)| a == b);
+        may_be_same(account, &self.account) && may_be_same(region, &self.region)
+    }
+}
+
 /// The values that a stack offers to others, and those that it reads from them.
 pub struct Producer {
     /// An index into the stacks of its plan.
@@ -97,11 +104,55 @@ impl StackOutput<'_> {
     }
 }
 
-/// One list for each given stack, with its nested stacks.
+/// The positions of the given stacks that have exports, so that an import need not visit every stack.
 #[derive(Default)]
-pub struct Producers(pub Vec<Vec<Producer>>);
+struct Exporters {
+    by_name: BTreeMap<String, BTreeSet<usize>>,
+    /// Those with an export whose name has unknown parts.
+    computed: BTreeSet<usize>,
+}
+
+impl Exporters {
+    fn add(&mut self, position: usize, exports: &ExportIndex) {
+        for name in exports.by_name.keys() {
+            self.by_name.entry(name.clone()).or_default().insert(position);
+        }
+        if !exports.computed.is_empty() {
+            self.computed.insert(position);
+        }
+    }
+
+    /// The stacks that may have an export of this name on either side, in order.
+    fn candidates(&self, name: &str) -> Vec<usize> {
+        let none = BTreeSet::new();
+        self.by_name.get(name).unwrap_or(&none).union(&self.computed).copied().collect()
+    }
+}
+
+#[derive(Default)]
+pub struct Producers {
+    /// One list for each given stack, with its nested stacks.
+    stacks: Vec<Vec<Producer>>,
+    exporters: Exporters,
+}
 
 impl Producers {
+    /// Adds the next given stack, or replaces an earlier prediction of one.
+    pub fn set(&mut self, position: usize, producers: Vec<Producer>) {
+        for exports in producers.iter().flat_map(|producer| &producer.exports) {
+            self.exporters.add(position, exports);
+        }
+
+        match self.stacks.get_mut(position) {
+            Some(earlier) => *earlier = producers,
+            None => self.stacks.push(producers),
+        }
+    }
+
+    pub fn stacks(&self) -> &[Vec<Producer>] {
+        &self.stacks
+    }
+
     /// The outputs on the `OLD` or `NEW` side that `Fn::ImportValue` or `Fn::GetStackOutput` may read.
     /// An exact match excludes the merely possible ones.
     pub fn outputs(&self, call: &Expr, side: usize, consumer: &Location) -> Vec<StackOutput<'_>> {
@@ -110,8 +161,18 @@ impl Producers {
         let region = argument.fields().get("Region").unwrap_or(&consumer.region);
         let account = if argument.get("RoleArn").is_absent() { &consumer.account } else { &Expr::Absent };
 
+        let export = if is_import { argument.scalar() } else { None };
+        let positions = match export {
+            Some(export) => self.exporters.candidates(export),
+            None => (0..self.stacks.len()).collect(),
+        };
+        let reachable = positions
+            .into_iter()
+            .flat_map(|position| &self.stacks[position])
+            .filter(|each| each.location.may_be_in(account, region) && each.location.label != consumer.label);
+
         let mut found = Vec::new();
-        for producer in self.within(account, region).filter(|each| each.location.label != consumer.label) {
+        for producer in reachable {
             let stack_matches = if is_import {
                 Chance::Yes
             } else {
@@ -122,9 +183,9 @@ impl Producers {
             }
 
             let outputs = producer.outputs[side].fields();
-            let candidates = match argument.scalar() {
-                Some(export) if is_import => producer.exports[side].candidates(export),
-                _ => outputs.keys().collect(),
+            let candidates = match export {
+                Some(export) => producer.exports[side].candidates(export),
+                None => outputs.keys().collect(),
             };
             for (name, output) in candidates.into_iter().filter_map(|id| outputs.get_key_value(id)) {
                 let chance = if is_import {
@@ -146,16 +207,10 @@ impl Producers {
 
     /// The logical ID of a resource that may write another value to a Systems Manager parameter.
     pub fn writer(&self, name: &Expr, consumer: &Location) -> Option<&str> {
-        let mut changed =
-            self.within(&consumer.account, &consumer.region).flat_map(|each| &each.changed_parameters);
+        let all = self.stacks.iter().flatten();
+        let reachable = all.filter(|each| each.location.may_be_in(&consumer.account, &consumer.region));
+        let mut changed = reachable.flat_map(|each| &each.changed_parameters);
         changed.find(|(_, written)| same_name(name, written) > Chance::No).map(|(id, _)| id.as_str())
-    }
-
-    fn within<'p>(&'p self, account: &Expr, region: &Expr) -> impl Iterator<Item = &'p Producer> {
-        let may_be_same = |a: &Expr, b: &Expr| a.scalar().zip(b.scalar()).is_none_or(|(a, b)| a == b);
-        self.0.iter().flatten().filter(move |Producer { location, .. }| {
-            may_be_same(account, &location.account) && may_be_same(region, &location.region)
-        })
     }
 }
 

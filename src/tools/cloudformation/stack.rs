@@ -55,7 +55,7 @@ pub fn read_all(
     let (predictions, producers) = predict_all(&inputs);
     let importers = exports::Importers::new(&producers);
     let mut plans =
-        predictions.into_iter().zip(&inputs).zip(&producers.0).map(|((prediction, input), own)| {
+        predictions.into_iter().zip(&inputs).zip(producers.stacks()).map(|((prediction, input), own)| {
             let mut plan = explained(prediction, input, &producers);
             exports::relate(&mut plan, own, &producers, &importers);
             plan
@@ -68,14 +68,15 @@ fn predict_all(inputs: &[StackInput]) -> (Vec<PredictedStack>, Producers) {
     for input in inputs {
         let (prediction, offered) = predict_stack(input, Resolver::new(Some(&producers), None));
         predictions.push(prediction);
-        producers.0.push(offered);
+        producers.set(predictions.len() - 1, offered);
     }
     for _ in 0..inputs.len() + SPARE_ROUNDS {
         let mut is_settled = true;
         for (index, input) in inputs.iter().enumerate() {
             if predictions[index].lookups.are_stale(&producers) {
-                let again = predict_stack(input, Resolver::new(Some(&producers), None));
-                (predictions[index], producers.0[index]) = again;
+                let (prediction, offered) = predict_stack(input, Resolver::new(Some(&producers), None));
+                predictions[index] = prediction;
+                producers.set(index, offered);
                 is_settled = false;
             }
         }
