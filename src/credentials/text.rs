@@ -602,8 +602,12 @@ pub fn url_passwords(text: &str) -> Vec<Range<usize>> {
     if !json::contains(text, "://") {
         return passwords;
     }
+
+    // A quote ends a URL only if one may have opened it.
+    let first_quote = text.find('"').unwrap_or(text.len());
     for part in text.split("://") {
-        let url = part.split([' ', '\t', '\n', '"']).next().unwrap_or_default();
+        let ends: &[char] = if first_quote < start { &[' ', '\t', '\n', '"'] } else { &[' ', '\t', '\n'] };
+        let url = part.split(ends).next().unwrap_or_default();
         if start > 0
             && let Some(password) = url_password(url)
         {
@@ -704,6 +708,8 @@ mod tests {
         "https://keep/hook?token=XXXX&XX",
         "https://keep.blob.core.windows.net/a?sv=1&sig=XXXX",
         "postgres://keep:XX@X/X@keep/db",
+        "mysql://keep:XX\\\"XX@keep/db",
+        "[\"https://keep:XX@keep\",\"keep@keep\"]",
         "https://hooks.slack.com/services/T0000000/B0000000/XXXX keep",
         "curl -H 'Authorization: Bearer XXXX'\nkeep",
         "curl -H \"X-Api-Key:XXXX\"\nkeep",
