@@ -17,6 +17,7 @@ import {
   reason,
   skippedWrapper,
   uncheckedUpdates,
+  unconfirmedPreview,
   unknownCosts,
   unlistedDependents,
   unreadParts,
@@ -102,6 +103,7 @@ function evaluate(report: Report, request: GateRequest): GateResult {
   // These can only hide further failures.
   if (resources.length === 0)
     obstacles.push(
+      ...unconfirmedPreview(report, request),
       ...unlistedDependents(report, request),
       ...uncheckedUpdates(report, gated, request),
       ...skippedWrapper(report, request),
@@ -134,6 +136,7 @@ export const isApprovable = (
 ): boolean =>
   result === "failed" &&
   reasons.every(({ code }) => code === "matched") &&
+  unconfirmedPreview(report, request).length === 0 &&
   unlistedDependents(report, request).length === 0;
 
 function resultOf(failures: readonly GateReason[], obstacles: readonly GateReason[]): GateResult["result"] {

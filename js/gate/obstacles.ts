@@ -61,7 +61,6 @@ export function unreadParts(report: Report, { failOn, name }: GateRequest): Gate
     ({ severity, code }) =>
       severity === "error" ||
       code === "plan-version" ||
-      code === "plan-unconfirmed" ||
       code === "many-resources" ||
       (code === "shapes-differ" && aboutReplacements(failOn) !== undefined) ||
       (code === "type-without-rules" && isByRules(report)) ||
@@ -73,6 +72,20 @@ export function unreadParts(report: Report, { failOn, name }: GateRequest): Gate
     : "the input is incomplete or invalid";
   const message = `${name("failOn")} cannot decide, because ${cause}.`;
   return [reason("incomplete", message, diagnostics)];
+}
+
+/** Input that looks the same after a failed preview. The changes that it does list are real. */
+export function unconfirmedPreview(report: Report, { name }: GateRequest): GateReason[] {
+  const diagnostics = report.diagnostics.filter(({ code }) => code === "plan-unconfirmed");
+  if (diagnostics.length === 0) return [];
+
+  return [
+    reason(
+      "incomplete",
+      `${name("failOn")} cannot decide, because the preview may have failed.`,
+      diagnostics,
+    ),
+  ];
 }
 
 export const isOnlyLikely = (report: Report, failOn: readonly GateCondition[]): boolean =>
