@@ -63,7 +63,8 @@ export interface Options {
   facts?: ProviderFacts | undefined;
   /**
    * With `"state"`, the old document contains the outputs of create, update or read, and top-level keys that
-   * the new document omits are ignored. Defaults to `"inputs"`.
+   * the new document omits are ignored. With `"inputs"`, they are removed. By default, `verdict` counts them as removed, and
+   * `conclusion.open` lists them.
    */
   oldIs?: OldIs | undefined;
   /** The definition of equality when no rule applies. Defaults to `"json"`. */
