@@ -1,6 +1,7 @@
 // The rows of a resource's diff.
 
 import type { AttributeValue, DiffRow } from "../generated/types.js";
+import { happensTo } from "./actions.js";
 import { type Difference, diagnosisOf, differenceOf, differencesIn } from "./differences.js";
 import type { Resource } from "./report.js";
 
@@ -15,6 +16,12 @@ export function rowsOf(resource: Pick<Resource, "rows" | "findings" | "groups">)
   const rows = derivedRows.get(resource) ?? differencesIn(resource).flatMap(split).map(rowOf);
   derivedRows.set(resource, rows);
   return rows;
+}
+
+/** Whether a resource is read with other inputs than last time, as when a stack reference names another stack. */
+export function isEditedRead(resource: Resource): boolean {
+  const hasOldInputs = happensTo(resource).action === "read" && resource.values.length === 0;
+  return hasOldInputs && rowsOf(resource).some((row) => row.kind === "update" && row.class === "real");
 }
 
 function rowOf(difference: Difference): DiffRow {

@@ -363,9 +363,11 @@ fn is_probably_computed(change: &ResourceChange, attribute: &CausalAttribute) ->
     let is_configured = |written: &WrittenResource| {
         (1..=attribute.path().0.len()).any(|length| written.has_attribute(&attribute.path().0[..length]))
     };
+    // The text of Pulumi's `replace` step lists outputs among the inputs.
+    let may_have_outputs = change.tool.plans_state || change.has_unmarked_cause();
     attribute.is_unknown()
         && !attribute.difference.forces_replace
-        && change.tool.plans_state
+        && may_have_outputs
         && !change.written.as_deref().is_some_and(is_configured)
 }
 

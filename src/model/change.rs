@@ -160,6 +160,16 @@ pub enum ProviderChange {
     Unspecified,
 }
 
+impl ProviderChange {
+    /// The old and the new provider's name, if they differ and the input has them.
+    pub fn names(&self) -> Option<&AddressMove> {
+        match self {
+            ProviderChange::Upgrade(names) | ProviderChange::Switch(names) => Some(names),
+            ProviderChange::Replacement | ProviderChange::Unspecified => None,
+        }
+    }
+}
+
 /// A removed resource's successor under another address.
 #[derive(Clone, Debug)]
 pub struct Rename {

@@ -4,7 +4,7 @@ use crate::advice::situation::{Advice, Situation};
 use crate::advice::subject::{Subject, properties_at};
 use crate::model::ProviderChange;
 use crate::plan::{CausalAttribute, Diagnosis};
-use crate::schema::{Action, AddressMove, Classification, FixedProperty, Grade};
+use crate::schema::{Action, Classification, FixedProperty, Grade};
 
 /// A provider is updated in place, which changes only the state.
 pub fn updated(subject: &Subject) -> Option<Advice> {
@@ -49,8 +49,9 @@ pub fn swapped(subject: &Subject) -> Option<Advice> {
     let provider = provider_change(subject)?;
     (subject.action == Action::Update && !subject.change.follows_provider() && inputs(subject).is_empty())
         .then(|| {
-            let advice =
-                subject.advice(Situation::ProviderSwapped { providers: names(provider) }).if_intended();
+            let advice = subject
+                .advice(Situation::ProviderSwapped { providers: provider.names().cloned() })
+                .if_intended();
             advice.recommended_if(matches!(provider, ProviderChange::Upgrade(_)))
         })
 }
@@ -68,7 +69,7 @@ pub fn followed(subject: &Subject) -> Option<Advice> {
             properties: Vec::new(),
             is_moved: false,
         },
-        _ => Situation::OtherProvider { providers: names(provider) },
+        _ => Situation::OtherProvider { providers: provider.names().cloned() },
     }))
 }
 
@@ -129,13 +130,6 @@ fn provider_change<'p>(subject: &Subject<'p>) -> Option<&'p ProviderChange> {
     let unspecified = change.follows_provider().then_some(&ProviderChange::Unspecified);
     let provider = change.provider_change.as_deref().or(unspecified)?;
     if change.is_provider() || has_other_reason(subject) { None } else { Some(provider) }
-}
-
-fn names(provider: &ProviderChange) -> Option<AddressMove> {
-    match provider {
-        ProviderChange::Upgrade(names) | ProviderChange::Switch(names) => Some(names.clone()),
-        ProviderChange::Replacement | ProviderChange::Unspecified => None,
-    }
 }
 
 fn inputs(subject: &Subject) -> Vec<FixedProperty> {

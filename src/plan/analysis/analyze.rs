@@ -95,8 +95,8 @@ impl ReviewedPlan {
 
         let is_cause = |each: &AssessedDifference| revisions.contains_key(&(&each.path, each.kind as u8));
         let is_shown = |each: &AssessedDifference| is_cause(each) || !is_computed(change, reviewed, each);
-        // The keys do not cover changes without values, so such resources are grouped by their rows.
-        let grouping = if change.hidden_changes.is_empty() {
+        // The keys do not cover changes without values, or to the provider, so such resources are grouped by their rows.
+        let grouping = if change.hidden_changes.is_empty() && change.provider_change.is_none() {
             grouping_keys(reviewed, &differences, is_shown)
         } else {
             None

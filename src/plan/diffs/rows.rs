@@ -7,9 +7,13 @@ use crate::plan::id::ChangeId;
 use crate::plan::values::computed::is_computed;
 use crate::report::markers::remove_markers;
 use crate::report::{AssessedDifference, ReviewedResource, RowFacts, clear_member_order};
-use crate::schema::{Action, Cause, ChangeKind, Classification, DiffRow, Event, ReallyChanges};
+use crate::schema::{
+    Action, AddressMove, Cause, ChangeKind, Classification, DiffRow, Event, ReallyChanges, ShownValue,
+    ValueType,
+};
 use crate::syntax::cursor::Cursor;
 use indexmap::IndexSet;
+use json_diff::json::quoted;
 use json_diff::path::{Path, Step};
 use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value;
@@ -39,6 +43,9 @@ impl ReviewedPlan {
         rows.iter_mut().for_each(clear_member_order);
         mark_rows(change, &mut rows);
         rows.extend(valueless_rows(change, &reviewed, differences));
+        if matches!(self.happens(id), Action::Update | Action::Replace) {
+            rows.extend(provider_row(change));
+        }
         rows
     }
 
@@ -108,6 +115,27 @@ fn valueless_row(path: String) -> DiffRow {
         effect: None,
         mark: None,
     }
+}
+
+/// Names the old and the new provider of a resource. The name of a default provider has its version.
+fn provider_row(change: &ResourceChange) -> Option<DiffRow> {
+    let AddressMove { from, to } = change.provider_change.as_deref()?.names()?;
+    let shown = |name: &str| ShownValue {
+        r#type: ValueType::String,
+        text: Some(quoted(name)),
+        redacted_text: None,
+        masked: None,
+        range: None,
+    };
+
+    Some(DiffRow {
+        old: Some(shown(from)),
+        new: Some(shown(to)),
+        class: Classification::Different,
+        cause: Cause::Real,
+        really_changes: ReallyChanges::Yes,
+        ..valueless_row("provider".to_owned())
+    })
 }
 
 /// Finds `identifier`, `name`, or an attribute that is named after the type, such as `function_name` or `bucket`.

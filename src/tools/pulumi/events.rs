@@ -53,7 +53,7 @@ pub fn read_steps(builder: &mut PlanBuilder, roots: &[Cursor]) {
     let mut steps = Steps::default();
     for metadata in documents(roots) {
         if let Some(step) = PreviewStep::read(builder, metadata, Spelling::Events) {
-            complete_step(builder, &mut steps, step);
+            steps.add(step);
         }
     }
     steps.push_changes(builder);

@@ -5,6 +5,7 @@ use super::step::{PreviewStep, Spelling, Steps};
 use crate::syntax::cursor::{Cursor, documents};
 use crate::tools::common::builder::PlanBuilder;
 use json_diff::diagnostic::Code;
+use json_diff::sort::Gather;
 use std::collections::BTreeSet;
 
 /// Stands for the provider's own warning, which may hold secrets.
@@ -87,13 +88,22 @@ fn vanished_objects(steps: &[PreviewStep], digest: Cursor) -> BTreeSet<usize> {
     (0..steps.len()).filter(is_gone).collect()
 }
 
-/// Any command other than `pulumi refresh` has a step for the stack itself, unless it fails first.
+/// Another command has a second step for the stack itself, unless it fails first or destroys only some resources.
 fn is_refresh_only(steps: &[PreviewStep], digest: Cursor) -> bool {
     let of_stack: Vec<&PreviewStep> = steps.iter().filter(|step| step.is_stack()).collect();
     let is_stack_refreshed = !of_stack.is_empty() && of_stack.iter().all(|step| step.op == "refresh");
     let has_only_results = steps.iter().all(|step| matches!(&*step.op, "refresh" | "update" | "delete"));
 
-    is_stack_refreshed && has_only_results && !digest.elements_of("diagnostics").any(is_error)
+    let has_error = digest.elements_of("diagnostics").any(is_error);
+
+    is_stack_refreshed && has_only_results && !has_error && !deletes_refreshed_object(steps)
+}
+
+/// The result of a refresh overwrites its step. If both remain, the refresh found the object, and its deletion is planned.
+fn deletes_refreshed_object(steps: &[PreviewStep]) -> bool {
+    let urns_of = |op| steps.iter().filter(move |step| step.op == op).map(|step| step.urn.as_str());
+    let refreshed: BTreeSet<&str> = urns_of("refresh").gather();
+    urns_of("delete").any(|urn| refreshed.contains(urn))
 }
 
 /// Finds `delete` steps that precede a `create` of the same URN: a refresh found the object gone. The summary must

@@ -63,6 +63,8 @@ pub enum StateMark {
     Component,
     /// It states `custom: false`.
     NotCustom,
+    /// A cloud object that its parent manages, as a Terraform module does. Its other flags are those of a component.
+    View,
     /// It has no `custom`, ID or provider, which is how events describe a component.
     Bare,
 }
@@ -70,7 +72,11 @@ pub enum StateMark {
 /// Tests a state for a flag.
 type MarkTest = fn(Cursor) -> bool;
 
-const MARKS: [(StateMark, MarkTest); 8] = [
+const MARKS: [(StateMark, MarkTest); 9] = [
+    // Events omit `viewOf`. The provider of Terraform modules puts its views in the module `tf`.
+    (StateMark::View, |state| {
+        state.has("viewOf") || state.text_of("type").is_some_and(|r#type| r#type.contains(":tf:"))
+    }),
     (StateMark::NotCustom, |state| state.get("custom").is_some_and(|custom| custom.json() == "false")),
     (StateMark::Bare, |state| {
         let is_blank = |name| state.text_of(name).is_none_or(|text| text.is_empty());
@@ -320,7 +326,7 @@ pub fn stack_outputs(
 
 pub fn old_object(old: Option<&ResourceState>) -> OldObject {
     match old {
-        Some(old) if old.has(StateMark::Component) => OldObject::Absent,
+        Some(old) if old.has(StateMark::Component) && !old.has(StateMark::View) => OldObject::Absent,
         Some(old) if old.has(StateMark::External) || old.has(StateMark::Retained) => OldObject::Survives,
         _ => OldObject::Managed,
     }

@@ -79,7 +79,8 @@ pub enum Spelling {
 
 impl Spelling {
     fn is_component(self, state: &ResourceState) -> bool {
-        state.has(StateMark::NotCustom) || (matches!(self, Spelling::Events) && state.has(StateMark::Bare))
+        let is_bare_event = matches!(self, Spelling::Events) && state.has(StateMark::Bare);
+        (state.has(StateMark::NotCustom) || is_bare_event) && !state.has(StateMark::View)
     }
 
     /// Translates a preview's field name.
@@ -285,6 +286,7 @@ impl Steps {
             }
 
             let order = order(&steps);
+            let is_imported = steps.iter().any(|step| step.action() == Some(Action::Import));
             let Some(step) = merged(steps) else { continue };
             // Stack outputs may still be unknown.
             if step.r#type == STACK && step.new.as_ref().is_none_or(|new| new.outputs.is_some()) {
@@ -299,7 +301,13 @@ impl Steps {
             }
 
             let secrets = secrets.get(&step.urn).cloned().unwrap_or_default();
-            let change = ResourceChange { secrets, ..resource_change(builder, &step, order) };
+            let mut change = ResourceChange { secrets, ..resource_change(builder, &step, order) };
+            if let Some(stated) = &mut change.stated
+                && is_imported
+                && stated.action != Action::Import
+            {
+                stated.reasons.push("importing".to_owned());
+            }
             builder.changes.push(change);
         }
         assign_stacks(builder);

@@ -16,6 +16,8 @@ import { displayPath } from "../../values/json-format.js";
 
 interface EventFacts {
   paths: RichText;
+  /** Without one, `paths` is "the value". */
+  hasPath: boolean;
   other: RichText | null;
   isCreation: boolean;
   /** The reasons that the tool states. */
@@ -61,7 +63,8 @@ const EVENT_TEXT = {
   disabled: "`lifecycle.enabled` is false",
   condition: "Its condition changed",
   "type-change": "The resource type changed",
-  "no-input-change": "The provider reports a change, but no input differs",
+  "no-input-change": ({ paths, hasPath }) =>
+    rich`The provider reports a change${hasPath ? rich` to ${paths}` : ""}, but no input differs`,
   "provider-value": ({ paths }) => rich`The provider sets a new value for ${paths}`,
   "value-hidden": ({ paths }) => rich`${paths} changed (values not shown in the plan)`,
   reformatted: ({ paths }) => rich`${paths} changed (reported as whitespace changes)`,
@@ -114,7 +117,7 @@ function clause(causes: [Because, ...Because[]], resource: Resource): RichText {
     const text = EVENT_TEXT[event] ?? event;
     return typeof text === "string"
       ? fromMarkup(text)
-      : text({ paths, other, isCreation: action === "create", reasons });
+      : text({ paths, hasPath: labels.some(Boolean), other, isCreation: action === "create", reasons });
   }
 
   if (other !== null) return rich`${paths} ${labels.length === 1 ? "depends" : "depend"} on ${other}`;

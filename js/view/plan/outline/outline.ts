@@ -6,6 +6,7 @@ import { isNotableLoss } from "../../../model/impact.js";
 import { labelOf } from "../../../model/labels.js";
 import { type Lookup, lookupIn } from "../../../model/lookup.js";
 import type { PlainPlan, PlanCause, Resource } from "../../../model/report.js";
+import { isEditedRead } from "../../../model/rows.js";
 import { actionRank } from "../../../model/verdict.js";
 import { countBy, groupBy, type NonEmpty } from "../../../text/collections.js";
 import { configuredPath } from "../../../text/names.js";
@@ -270,7 +271,10 @@ function withOwnGroup(cause: PlanCause, dependents: readonly Resource[]): Resour
 
 /** Whether a report lists the resource as a change. */
 export const isListed = (resource: Resource): boolean =>
-  resource.deferred !== null || hasAction(resource) || resource.previousAddress !== null;
+  resource.deferred !== null ||
+  hasAction(resource) ||
+  resource.previousAddress !== null ||
+  isEditedRead(resource);
 
 /** Reads no findings. */
 function similarityKey(resource: Resource): string {

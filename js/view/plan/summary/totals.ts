@@ -2,6 +2,7 @@
 
 import { happensTo, hasAction, isDeclared, isPast, isRevision, isRoutine } from "../../../model/actions.js";
 import type { PlainPlan, Resource } from "../../../model/report.js";
+import { isEditedRead } from "../../../model/rows.js";
 import { groupBy, sumBy } from "../../../text/collections.js";
 import { isDefaultProvider } from "../../../text/names.js";
 import { pluralize } from "../../../text/strings.js";
@@ -112,11 +113,13 @@ export function otherChanges({
 }: Pick<PlainPlan, "resources" | "outputs" | "drift" | "stacks" | "diagnostics">): string[] {
   const providers = resources.filter((each) => isDefaultProvider(each.address) && hasAction(each)).length;
   const protections = sumBy(stacks, ({ removedProtections = [] }) => removedProtections.length);
+  const reads = resources.filter(isEditedRead).length;
   const changed = outputs.filter(hasAction).length;
   const drifted = drift.filter(hasAction).length;
   return [
     protections > 0 && pluralize(protections, "changed protection"),
     providers > 0 && pluralize(providers, "changed default provider"),
+    reads > 0 && `${pluralize(reads, "read")} with changed inputs`,
     changed > 0 && pluralize(changed, "changed output"),
     drifted > 0 && pluralize(drifted, "drifted resource"),
     diagnostics.some(({ code }) => code === "plan-actions") && "actions to invoke",

@@ -217,8 +217,14 @@ impl RunConverter<'_> {
                 "output".to_owned(),
             );
             let [old, new] = value_sides(entries, &mut change);
+            let stated = match (&old, &new) {
+                (None, Some(_)) => Some(Stated::of(Action::Create)),
+                (Some(_), None) => Some(Stated::of(Action::Delete)),
+                _ => None,
+            };
+
             let values = self.plan.values(old.as_deref(), new.as_deref());
-            self.plan.changes.push(ResourceChange { values, stack: self.stack, ..change });
+            self.plan.changes.push(ResourceChange { stated, values, stack: self.stack, ..change });
         }
     }
 }
@@ -249,7 +255,14 @@ fn stated(group: &StepGroup) -> Stated {
                 .0
                 .iter()
                 .filter(|step| step.role() == StepRole::Old || step.action() == Some(Action::Replace));
-            let reasons = Vec::from_iter(main.is_retained.then(|| "forget".to_owned()));
+
+            let mut reasons = Vec::new();
+            if main.is_retained {
+                reasons.push("forget".to_owned());
+            }
+            if group.is_counted_as("import") {
+                reasons.push("importing".to_owned());
+            }
             Stated { action: Action::Replace, reasons, order: replace_order(parts.map(|step| step.role())) }
         }
         action => Stated::of(action),
@@ -259,22 +272,31 @@ fn stated(group: &StepGroup) -> Stated {
 /// Adds the causes that the properties do not show, or records that no input changes.
 fn add_hidden_causes(group: &StepGroup, properties: &[PrintedProperty], change: &mut ResourceChange) {
     let hidden_before = change.hidden_changes.len();
-    change.provider_change = provider_change(group).map(Box::new);
-    add_causes_without_values(group, properties, change);
+    let names_keys = add_keys_without_values(group, properties, change);
 
-    change.shows_equal_inputs = are_printed_alike(properties)
-        && change.hidden_changes.len() == hidden_before
-        && change.provider_change.is_none()
-        && !change.is_redacted;
-    if change.shows_equal_inputs {
+    let are_inputs_equal =
+        are_printed_alike(properties) && change.hidden_changes.len() == hidden_before && !change.is_redacted;
+    if are_inputs_equal {
         for (_, event) in &mut change.hidden_changes {
             *event = Event::NoInputChange;
         }
     }
+
+    change.provider_change = provider_change(group).map(Box::new);
+    change.shows_equal_inputs = are_inputs_equal && change.provider_change.is_none();
+    add_provider_cause(change, names_keys && !are_inputs_equal);
+
+    let mut hidden = std::mem::take(&mut change.hidden_changes);
+    hidden.order_by_key(|(path, _)| change.provider_setting_rank(path));
+    change.hidden_changes = hidden;
 }
 
-/// Adds the keys that only a row names, and a changed provider.
-fn add_causes_without_values(group: &StepGroup, properties: &[PrintedProperty], change: &mut ResourceChange) {
+/// Adds the keys that only a row names. Returns whether the steps mark any key as changed.
+fn add_keys_without_values(
+    group: &StepGroup,
+    properties: &[PrintedProperty],
+    change: &mut ResourceChange,
+) -> bool {
     let is_replaced = change.stated_action() == Some(Action::Replace);
     let mut seen = BTreeSet::new();
     seen.extend(
@@ -297,19 +319,23 @@ fn add_causes_without_values(group: &StepGroup, properties: &[PrintedProperty], 
             change.hidden_changes.push((Path(vec![Step::Key(key.to_owned())]), Event::ValueHidden));
         }
     }
+    !seen.is_empty()
+}
 
-    // A provider upgrade is printed like a provider replacement, and rarely forces one.
-    if is_replaced && let Some(provider) = change.provider_change.as_deref() {
-        if seen.is_empty() || *provider == ProviderChange::Replacement {
-            change.other_reasons.push("provider");
-        } else {
-            change.hidden_changes.push((Path(vec![Step::Key("provider".to_owned())]), Event::ValueHidden));
-        }
+/// A provider upgrade is printed like a provider replacement, and rarely forces one. Beside another change, it is only a probable cause.
+fn add_provider_cause(change: &mut ResourceChange, has_other_change: bool) {
+    let Some(provider) = change.provider_change.as_deref() else { return };
+    if change.stated_action() != Some(Action::Replace) {
+        return;
     }
 
-    let mut hidden = std::mem::take(&mut change.hidden_changes);
-    hidden.order_by_key(|(path, _)| change.provider_setting_rank(path));
-    change.hidden_changes = hidden;
+    if !has_other_change || *provider == ProviderChange::Replacement {
+        change.other_reasons.push("provider");
+        return;
+    }
+
+    let event = if provider.names().is_some() { Event::Provider } else { Event::ValueHidden };
+    change.hidden_changes.push((Path(vec![Step::Key("provider".to_owned())]), event));
 }
 
 fn provider_change(group: &StepGroup) -> Option<ProviderChange> {
