@@ -16,10 +16,15 @@ export const outermostModule = (address: string): string => /^module\.[^.[]+/.ex
 export const shortAddress = (address: string): string => address.replace(/^urn:pulumi:[^:]+::[^:]+::/, "");
 
 /** `aws:rds/instance:Instance` → `aws:rds:Instance`. Kubernetes keeps its `apps/v1`. */
-function tableType(type: string): string {
+export function tableType(type: string): string {
   const [, module, file, name = ""] = /^(.+)\/([^/:]+):([^:]+)$/.exec(type) ?? [];
   return file?.toLowerCase() === name.toLowerCase() ? `${module}:${name}` : type;
 }
+
+/** The distinct types of some resources, as reports print them. */
+export const typeNames = (resources: readonly { type: string }[]): string[] => [
+  ...new Set(resources.map(({ type }) => tableType(type))),
+];
 
 /** Names a Pulumi resource as Pulumi's table does: `aws:lambda:Function mailer`. Undefined if the address has no name. */
 export function tableName(address: string): string | undefined {

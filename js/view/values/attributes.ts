@@ -4,8 +4,9 @@ import { mainFindings } from "../../bridge/source.js";
 import type { AttributeValue, DiffRow } from "../../generated/types.js";
 import { happensTo, isInTemplate } from "../../model/actions.js";
 import { type Difference, differencesOf, displayRank } from "../../model/differences.js";
+import { lacksValues } from "../../model/labels.js";
 import type { Resource } from "../../model/report.js";
-import { rowsByDifference, rowsOf } from "../../model/rows.js";
+import { isEditedRead, rowsByDifference, rowsOf } from "../../model/rows.js";
 import { groupBy } from "../../text/collections.js";
 import { limitOf } from "../limits.js";
 import { sentenceOf, sentenceRow, withSentences, withStatementChanges } from "../template/access.js";
@@ -21,7 +22,8 @@ import { displayPath } from "./json-format.js";
 export type DiffView = Pick<ChangeView, "attributes" | "hidden">;
 
 export function diffOf(resource: Resource, options: ViewOptions, folding: Partial<Folding> = {}): DiffView {
-  const hasDiff = ["update", "replace", "import"].includes(happensTo(resource).action);
+  const hasDiff =
+    ["update", "replace", "import"].includes(happensTo(resource).action) || isEditedRead(resource);
   return hasDiff ? attributesOf(resource, options, folding) : valuesOf(resource, options);
 }
 
@@ -46,7 +48,11 @@ export function attributesOf(
 ): DiffView {
   const { shown, hidden } = foldedRows(resource, options, folding);
   const sources = sourcesOf(shown.filter(needsFinding), resource);
-  const view = (row: DiffRow) => attributeView(row, options, resource, sources.get(row));
+  const isUpdateWithValues = happensTo(resource).action === "update" && !shown.every(lacksValues);
+  const view = (row: DiffRow): AttributeView => ({
+    ...attributeView(row, options, resource, sources.get(row)),
+    ...(isUpdateWithValues && lacksValues(row) && { summary: "values not shown" }),
+  });
   if (options.verbose || folding.showsAll) return { attributes: shown.map(view), hidden };
 
   const unknown = onlyNamedRows(shown, folding.links !== undefined);

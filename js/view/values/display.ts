@@ -5,7 +5,15 @@ import { OMITTED_SENTINEL } from "../../model/labels.js";
 import { pluralize } from "../../text/strings.js";
 import { namedValues } from "../template/references.js";
 import type { AttributeView, DiffLine, ValueSpan, ValueView, ViewOptions } from "../types.js";
-import { expandedLines, parseJson, singleLine, UNKNOWN_VALUE, unescapeHtml } from "./json-format.js";
+import {
+  asHeredoc,
+  expandedLines,
+  parseJson,
+  singleLine,
+  textLines,
+  UNKNOWN_VALUE,
+  unescapeHtml,
+} from "./json-format.js";
 import { diffLines, diffSpans, elide, limitedSpans } from "./text-diff.js";
 
 /** Collections and embedded documents longer than this get a line diff. */
@@ -82,10 +90,16 @@ export function valueDiff(
 /** Diffs the structure of JSON or, if that is equal or the values are not JSON, their lines. */
 function lineDiff(texts: (string | null)[], options: ViewOptions): DiffLine[] | null {
   const sides = texts.map((text) => (text === null ? null : decode(text)));
-  if (sides.some((text) => text !== null && text.split(/[\n,]/, MAX_LINES).length === MAX_LINES)) return null;
+  if (sides.some((text) => text !== null && text.split(/[\n,]|\\n/, MAX_LINES).length === MAX_LINES))
+    return null;
   const layouts: ((text: string) => string[] | null)[] = [];
-  if (sides.some((text) => text !== null && text.length > MAX_INLINE))
-    layouts.push((text) => (text === "null" ? [text] : expandedLines(text)));
+  if (sides.some((text) => text !== null && text.length > MAX_INLINE)) {
+    // A value that is added or removed whole has no lines to compare, and would reach the display limit sooner.
+    const isEdited = sides.every((text) => text !== null && text !== "null");
+    layouts.push((text) =>
+      text === "null" ? [text] : expandedLines(text, isEdited ? asHeredoc : undefined),
+    );
+  }
   // A final line break is easier to see as an escape sequence.
   if (sides.some((text) => text?.trim().includes("\n")) && sides[0]?.trim() !== sides[1]?.trim())
     layouts.push(textLines);
@@ -101,10 +115,6 @@ function decode(json: string): string {
   const content = json.startsWith('"') ? parseJson(json) : undefined;
   return typeof content === "string" ? content : json.replace(/[\r\n]\s*/g, "");
 }
-
-/** Splits text into lines, making tabs, carriage returns and a trailing space visible. */
-const textLines = (text: string): string[] =>
-  text.split("\n").map((line) => line.replaceAll("\t", "⇥ ").replaceAll("\r", "␍").replace(/ $/, "␣"));
 
 /** A value's text with its secrets redacted. Empty if it is absent or wholly masked. */
 export const textOrEmpty = (value: ShownValue | null): string => value?.text ?? value?.redactedText ?? "";

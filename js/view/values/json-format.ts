@@ -58,24 +58,42 @@ export function singleLine(json: string): string {
     .join("");
 }
 
+/** Formats a string, number or other token of a list or map. */
+type TokenLayout = (token: string) => string[];
+
+const onOneLine: TokenLayout = (token) => [displayToken(token)];
+
+/** Splits text into lines, making tabs, carriage returns and a trailing space visible. */
+export const textLines = (text: string): string[] =>
+  text.split("\n").map((line) => line.replaceAll("\t", "⇥ ").replaceAll("\r", "␍").replace(/ $/, "␣"));
+
+/** Writes a string of several lines as a heredoc, so that a diff can show the lines that differ. */
+export const asHeredoc: TokenLayout = (token) => {
+  const text = token.includes("\\n") ? parseJson(token) : undefined;
+  if (typeof text !== "string" || !text.trim().includes("\n")) return onOneLine(token);
+  return ["<<-EOT", ...textLines(text).map((line) => line && `  ${line}`), "EOT"];
+};
+
 /** Formats a list or map as Terraform does: one member per line, keys sorted. Returns null for other or very deep values. */
-export function expandedLines(json: string): string[] | null {
+export function expandedLines(json: string, layout = onOneLine): string[] | null {
   if (!isCollection(json) || parseJson(json) === undefined) return null;
   const tree = jsonTree(unescapeHtml(json));
-  return tree === null ? null : linesOf(tree);
+  return tree === null ? null : linesOf(tree, layout);
 }
 
-function linesOf(tree: JsonTree): string[] {
-  if (typeof tree === "string") return [displayToken(tree)];
+function linesOf(tree: JsonTree, layout: TokenLayout): string[] {
+  if (typeof tree === "string") return layout(tree);
   const [open, close] = tree.isList ? ["[", "]"] : ["{", "}"];
   const lines = tree.members
     .map(([key, value]) => ({ key: key && `${key.replace(/^"([A-Za-z_][\w-]*)"$/, "$1")} = `, value }))
     .sort((a, b) => Number(a.key > b.key) - Number(a.key < b.key))
-    .flatMap(({ key, value }) => linesOf(value).map((line, index) => (index === 0 ? key + line : line)));
+    .flatMap(({ key, value }) =>
+      linesOf(value, layout).map((line, index) => (index === 0 ? key + line : line)),
+    );
   const isFlat = lines.length === 0 || (tree.isList && lines.length === tree.members.length);
   if (isFlat && !ELIDED.includes(lines.at(-1) ?? "") && lines.join(", ").length <= MAX_INLINE_LIST)
     return [open + lines.join(", ") + close];
-  return [open, ...lines.map((line) => `  ${line}`), close];
+  return [open, ...lines.map((line) => line && `  ${line}`), close];
 }
 
 /** Replaces the strings that represent unknown values with {@link UNKNOWN_VALUE}, as a JSON string. */

@@ -9,11 +9,10 @@ import { EXTERNAL_CORPUS } from "../../support/corpus.js";
 const folder = EXTERNAL_CORPUS && join(EXTERNAL_CORPUS, "pulumi-text");
 const recordings = (folder ? readdirSync(folder) : []).filter((name) => name.endsWith(".diff.txt"));
 
-/** Marked keys that change no managed resource: the outputs of a provider, an equal input that Pulumi compares with them, and the query of a `read` step. */
+/** Keys that only a `replace` step marks, because it compares outputs. The old and the new inputs are equal in them. */
 const NOT_INPUTS: Record<string, string[]> = {
   "component-to-custom-update-1": ["foo"],
   "import-option-8": ["out"],
-  "stack-reference-0-1": ["name"],
   "stack-reference-register-0-1": ["outputs", "foo", "secretOutputNames"],
   "views-create-before-replace-2": ["result"],
   "views-delete-before-replace-2": ["result"],

@@ -147,13 +147,152 @@ test("a list of steps can fail a gate, but cannot pass one", () => {
     old: { inputs: { a: 1 } },
     now: { inputs: { a: 2 } },
   });
-  const steps = JSON.stringify([{ op, urn, old: oldState, new: newState }]);
+  const steps = JSON.stringify([{ op, urn, type: QUEUE, old: oldState, new: newState }]);
   const resultOf = (input: string, condition: "update" | "destroy") =>
     gate(review(input), { failOn: [condition] }).result;
 
+  expect(review(steps).format).toBe("pulumi-events");
   expect([resultOf(steps, "update"), resultOf(steps, "destroy"), resultOf("[]", "destroy")]).toEqual([
     "failed",
     "undecided",
     "passed",
   ]);
+});
+
+describe("a deletion after a refresh of the same object is planned", () => {
+  const table = { type: "aws:dynamodb/table:Table", name: "carts", old: { inputs: { name: "carts" } } };
+  const steps = [
+    { op: "refresh", ...STACK },
+    { op: "refresh", ...table, now: table.old },
+    { op: "delete", ...table },
+  ];
+
+  test("in a destroy that keeps the stack", () => {
+    const plan = preview(steps, { changeSummary: { delete: 1 } });
+
+    expect(plan.drift).toEqual([]);
+    expect(gate(plan, { failOn: ["data-loss"] }).result).toBe("failed");
+  });
+
+  test("in a list of steps", () => {
+    const list = steps.map((step) => {
+      const { op, urn, oldState, newState } = stepOf(step);
+      return { op, urn, type: step.type, old: oldState, new: newState };
+    });
+    const plan = review(JSON.stringify(list));
+
+    expect(plan.drift).toEqual([]);
+    expect(plan.resources.map(({ happens }) => happens?.action)).toContain("delete");
+  });
+});
+
+test.each([
+  ["names its owner", "db:index:Instance", { viewOf: urnOf("db:index:Cluster", "orders") }],
+  ["comes from a Terraform module", "rds:tf:aws_db_instance", {}],
+])("a view that %s is a cloud object", (_, type, fields) => {
+  const plan = preview([
+    { op: "delete", type, name: "orders", old: { ...COMPONENT, ...fields, inputs: {} } },
+  ]);
+
+  expect(plan.resources[0]?.isComponent).toBeFalsy();
+  expect(gate(plan, { failOn: ["stateful"] }).result).toBe("failed");
+});
+
+test.each([
+  ["production", "Plan: No resource changes, 1 read with changed inputs."],
+  ["staging", "Plan: No changes."],
+])("a stack reference that read staging now reads %s", (name, headline) => {
+  const reference = { type: "pulumi:pulumi:StackReference", name: "network" };
+  const text = toText(
+    preview([{ op: "read", ...reference, old: { inputs: { name: "staging" } }, now: { inputs: { name } } }]),
+  );
+
+  expect(text.split("\n")[0]).toBe(headline);
+  expect(text).toMatchSnapshot();
+});
+
+test("an import that is replaced in the same run counts as both", () => {
+  const queue = { type: QUEUE, name: "jobs", old: { inputs: { name: "a" } } };
+  const plan = preview([
+    { op: "import", ...queue, now: queue.old },
+    { op: "replace", ...queue, now: { inputs: { name: "b" } }, rest: { replaceReasons: ["name"] } },
+  ]);
+
+  expect(plan.resources[0]?.happens).toMatchObject({ action: "replace", reasons: ["name", "importing"] });
+});
+
+describe("a changed provider has a row", () => {
+  const providerOf = (name: string) => `${urnOf("pulumi:providers:aws", name)}::1`;
+  const rowsIn = ({ resources }: ReturnType<typeof review>) =>
+    resources.flatMap(({ rows = [] }) => rows.map((row) => [row.path, row.old?.text, row.new?.text]));
+
+  test("beside an edit, and equal edits do not share it", () => {
+    const update = (name: string, provider: string) => ({
+      op: "update",
+      type: QUEUE,
+      name,
+      old: { inputs: { delay: 1 }, provider: providerOf("east") },
+      now: { inputs: { delay: 2 }, provider: providerOf(provider) },
+    });
+    const plan = preview([update("jobs", "east"), update("mail", "west")]);
+
+    expect(rowsIn(plan)).toEqual([
+      ["delay", "1", "2"],
+      ["delay", "1", "2"],
+      ["provider", '"east"', '"west"'],
+    ]);
+    expect(toText(plan)).toMatchSnapshot();
+  });
+
+  test.each([
+    ["an equal", "jobs"],
+    ["an edited", "tasks"],
+  ])("in the text of a replacement with %s input", (_, name) => {
+    const plan = review(`+-${QUEUE}: (replace)
+    [id=jobs]
+    [urn=${urnOf(QUEUE, "jobs")}]
+    [provider: ${providerOf("default_5_41_0")} => ${providerOf("default_6_0_0")}]
+  ~ name: "jobs" => "${name}"
+`);
+
+    expect(rowsIn(plan)).toContainEqual(["provider", '"default_5_41_0"', '"default_6_0_0"']);
+    expect(toText(plan)).toMatchSnapshot();
+  });
+});
+
+test("in text, an output is added or removed, and no undo sets one", () => {
+  const plan = review(`  pulumi:pulumi:Stack: (same)
+    [urn=${urnOf(STACK.type, STACK.name)}]
+    +-shop:index:Ticket: (replace)
+        [id=1]
+        [urn=${urnOf("shop:index:Ticket", "first")}]
+      ~ seed  : "a" => "b"
+      ~ result: 1 => output<string>
+    --outputs:--
+  + url : "https://example.com"
+  - host: "example.com"
+Resources:
+    +-1 to replace
+`);
+
+  expect(plan.outputs.map(({ happens }) => happens?.action)).toEqual(["create", "delete"]);
+  expect(toText(plan)).toMatchSnapshot();
+});
+
+test("an update shows the lines that differ in a text asset, and marks a named output in its row", () => {
+  const code = (status: number) => ({
+    "4dabf18193072939515e22adb298388d": "c44067f5952c0a294b673a41bacd8c17",
+    hash: String(status).repeat(8),
+    text: `def handler(event):\n    log(event)\n    return ${status}\n`,
+  });
+  const update = (name: string) => ({
+    op: "update",
+    type: "aws:lambda/function:Function",
+    name,
+    old: { inputs: { code: code(200) }, outputs: { code: code(200), lastModified: "2026-01-01" } },
+    now: { inputs: { code: code(204) } },
+    rest: { detailedDiff: { code: { kind: "update", inputDiff: true }, lastModified: { kind: "update" } } },
+  });
+
+  expect(toMarkdown(preview([update("orders"), update("mail")]))).toMatchSnapshot();
 });

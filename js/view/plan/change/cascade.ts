@@ -5,7 +5,7 @@ import { happensTo } from "../../../model/actions.js";
 import type { Lookup } from "../../../model/lookup.js";
 import type { Resource } from "../../../model/report.js";
 import { groupBy, type NonEmpty, sumBy } from "../../../text/collections.js";
-import { outermostModule } from "../../../text/names.js";
+import { outermostModule, tableType } from "../../../text/names.js";
 import { limitOf } from "../../limits.js";
 import { rich } from "../../rich-text.js";
 import type {
@@ -240,7 +240,7 @@ function siblingSet(resources: NonEmpty<Resource>, qualified: boolean): Resource
     .slice(0, limitOf("related", {}))
     .map((each) => resourceHeading(each, qualified).name);
   const { type: _, ...heading } = resourceHeading(resources[0], qualified);
-  return { ...heading, name: resources[0].type, count: resources.length, keys };
+  return { ...heading, name: tableType(resources[0].type), count: resources.length, keys };
 }
 
 /**

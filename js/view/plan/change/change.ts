@@ -11,6 +11,7 @@ import {
 } from "../../../model/actions.js";
 import type { Resource } from "../../../model/report.js";
 import { emptyList } from "../../../text/collections.js";
+import { typeNames } from "../../../text/names.js";
 import { firstOf } from "../../../text/strings.js";
 import { fullName, setName } from "../../captions.js";
 import { code, joinRich, nonEmpty, rich } from "../../rich-text.js";
@@ -140,13 +141,14 @@ function similarView(
 }
 
 function rowsShowCause(root: Resource, rows: readonly AttributeView[]): boolean {
+  const isUpdate = happensTo(root).action === "update";
+  // In an update, the row of an attribute says that its values are not shown.
+  const causes = root.because.filter(({ event }) => !(isUpdate && event === "value-hidden"));
   const isOwnEdit =
-    root.because.length > 0 &&
-    root.because.every((cause) => isOwnAttribute(cause) && cause.by === "local" && !cause.probable);
-  return (
-    isOwnEdit &&
-    rows.some(({ forcesReplacement }) => forcesReplacement || happensTo(root).action === "update")
-  );
+    causes.length > 0 &&
+    causes.every((cause) => isOwnAttribute(cause) && cause.by === "local" && !cause.probable);
+
+  return isOwnEdit && rows.some(({ forcesReplacement }) => forcesReplacement || isUpdate);
 }
 
 /** The advice for a group that is not an edit. */
@@ -171,7 +173,7 @@ function titleOf(
     return { title: setName(set), set };
   }
 
-  const types = [...new Set(roots.map(({ type }) => type))];
+  const types = typeNames(roots);
   const name = firstOf(types.filter(Boolean), MAX_TYPES).join(", ");
   const { type: _type, logicalId: _logicalId, ...heading } = resourceHeading(roots[0], qualified);
   return {

@@ -4,6 +4,7 @@ import { isInTemplate } from "../../../model/actions.js";
 import { isLost } from "../../../model/impact.js";
 import type { Resource } from "../../../model/report.js";
 import { groupBy, groupRunsBy, type NonEmpty } from "../../../text/collections.js";
+import { typeNames } from "../../../text/names.js";
 import { setName } from "../../captions.js";
 import { code, enumerate, rich } from "../../rich-text.js";
 import type { EffectsView, RichText } from "../../types.js";
@@ -32,7 +33,7 @@ export function effectsView(
     resources: members.map(({ id }) => id),
     actions,
     namesAll: sets.length <= MAX_SUBJECTS,
-    destroyedTypes: [...new Set(members.filter(isLost).map(({ type }) => type))].filter(Boolean),
+    destroyedTypes: typeNames(members.filter(isLost)).filter(Boolean),
     data: dataEffects(group, qualified),
     mayWeaken: members.some(mayWeaken),
   };

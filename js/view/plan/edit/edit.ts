@@ -3,6 +3,7 @@
 import { happensTo } from "../../../model/actions.js";
 import type { PlanCause, Resource } from "../../../model/report.js";
 import { emptyList, type NonEmpty, sumBy, truncate } from "../../../text/collections.js";
+import { typeNames } from "../../../text/names.js";
 import { firstOf, joined, pluralize } from "../../../text/strings.js";
 import { limitOf } from "../../limits.js";
 import { joinRich } from "../../rich-text.js";
@@ -126,7 +127,7 @@ function caption({ kind, probable }: PlanCause, { roots, created }: ChangeGroup)
   if (kind === "key") return `Destroys ${resources}, and creates ${created.length}`;
   if (kind === "rename") return `Destroys ${resources}, and creates ${them} again`;
   if (kind === "module-removal")
-    return `Destroys ${resources} (${firstOf([...new Set(roots.map(({ type }) => type))], MAX_TYPES).join(", ")})`;
+    return `Destroys ${resources} (${firstOf(typeNames(roots), MAX_TYPES).join(", ")})`;
 
   const creations = created.length > 0 ? `, and creates ${created.length}` : "";
   const isReplaced = (resource: Resource) => {

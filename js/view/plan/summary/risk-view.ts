@@ -4,7 +4,7 @@ import type { Stack } from "../../../generated/types.js";
 import { happensTo, isPast } from "../../../model/actions.js";
 import { isLost } from "../../../model/impact.js";
 import type { Resource } from "../../../model/report.js";
-import { outermostModule } from "../../../text/names.js";
+import { outermostModule, typeNames } from "../../../text/names.js";
 import { pluralize } from "../../../text/strings.js";
 import { code, enumerate, joinRich, rich } from "../../rich-text.js";
 import { exportersIn, exportHeadline, exportLabel } from "../../template/exports.js";
@@ -106,7 +106,7 @@ function headlineOf(risk: Risk, risks: Risks): RichText {
 }
 
 function typesText(resources: readonly Resource[]): RichText {
-  const types = [...new Set(resources.map(({ type }) => type))];
+  const types = typeNames(resources);
   return types.includes("") ? [] : rich`: ${enumerate(types, code)}`;
 }
 

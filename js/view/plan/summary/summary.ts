@@ -11,6 +11,7 @@ import {
 } from "../../../model/actions.js";
 import type { PlainPlan, Resource } from "../../../model/report.js";
 import { groupBy, groupRunsBy, sumBy } from "../../../text/collections.js";
+import { typeNames } from "../../../text/names.js";
 import { pluralize } from "../../../text/strings.js";
 import { PREDICTION_CAVEAT } from "../../../tools/predictions.js";
 import { code, enumerate, joinRich, MAX_NAMED, rich } from "../../rich-text.js";
@@ -245,7 +246,7 @@ function groupImpact(group: [Resource, ...Resource[]]): RichText {
 }
 
 export function unknownTypesText(resources: readonly Resource[]): RichText {
-  const types = [...new Set(resources.map(({ type }) => type))];
+  const types = typeNames(resources);
   const names = enumerate(types, (type) => (type === "" ? ["this resource"] : code(type)));
   return rich`It is unknown whether ${names} ${types.length === 1 ? "is" : "are"} stateful.`;
 }
