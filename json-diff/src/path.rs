@@ -146,6 +146,11 @@ impl Path {
         })
     }
 
+    /// The keys, without list indexes and wildcards.
+    pub fn keys(&self) -> impl Iterator<Item = &str> {
+        self.0.iter().filter_map(|step| if let Step::Key(key) = step { Some(key.as_str()) } else { None })
+    }
+
     /// The name of the path's top-level property.
     pub fn first_name(&self) -> String {
         match self.0.first() {

@@ -136,11 +136,9 @@ impl<'p> ResourceSettings<'p> {
     /// Whether plan text hides or redacts the value at a dotted path.
     fn is_hidden(&self, name: &str) -> bool {
         let hidden = self.change.hidden_changes.iter().map(|(path, _)| path);
-        hidden.chain(&self.change.redacted_paths).any(|path| {
-            let keys =
-                path.0.iter().filter_map(|step| if let Step::Key(key) = step { Some(key) } else { None });
-            keys.zip(name.split('.')).all(|(key, name)| is_same_name(key, name))
-        })
+        hidden
+            .chain(&self.change.redacted_paths)
+            .any(|path| path.keys().zip(name.split('.')).all(|(key, name)| is_same_name(key, name)))
     }
 
     /// Returns the general guards that may apply. Most need a setting that the resource certainly lacks.

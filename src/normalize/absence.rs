@@ -22,7 +22,7 @@ pub fn is_empty_value(value: &NormalValue) -> bool {
 pub fn is_empty(document: &Document, node: NodeId) -> bool {
     match document.kind(node) {
         NodeKind::Null => true,
-        NodeKind::String => document.content(node).is_empty(),
+        NodeKind::String => document.is(node, ""),
         NodeKind::List | NodeKind::Map => document.len(node) == 0,
         _ => false,
     }

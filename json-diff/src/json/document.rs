@@ -10,6 +10,9 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+/// The most characters that JSON takes for one byte of a string, as in `\u0041`.
+const MAX_ESCAPE_LENGTH: usize = 6;
+
 /// A member of an object: two nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Member {
@@ -127,7 +130,8 @@ impl Document {
     pub fn is(&self, id: NodeId, text: &str) -> bool {
         let Node { span, escaped, .. } = self.node(id);
         if escaped {
-            return *self.content(id) == *text.as_bytes();
+            let may_be_equal = (span.end - span.start) as usize <= MAX_ESCAPE_LENGTH * text.len() + 2;
+            return may_be_equal && *self.content(id) == *text.as_bytes();
         }
         self.source.bytes().get(span.start as usize + 1..span.end as usize - 1) == Some(text.as_bytes())
     }

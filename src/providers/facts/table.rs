@@ -2,7 +2,7 @@
 
 use crate::providers::quirks::{fold_name, has_folded_prefix, is_plural_of};
 use crate::schema::{FactLookup, PairTool};
-use json_diff::path::{Path, Step};
+use json_diff::path::Path;
 use serde_json::{Map, Value};
 use std::rc::Rc;
 
@@ -316,8 +316,7 @@ impl Attribute {
 
     /// The attribute for each key of a path; `None` from the first key that is not listed.
     pub(super) fn along<'a>(&'a self, path: &Path) -> impl Iterator<Item = Option<&'a Attribute>> {
-        let keys = path.0.iter().filter_map(|step| if let Step::Key(key) = step { Some(key) } else { None });
-        keys.scan((Some(self), false), |(parent, is_map_key), key| {
+        path.keys().scan((Some(self), false), |(parent, is_map_key), key| {
             if !std::mem::take(is_map_key) {
                 *parent = parent.and_then(|parent| parent.child(key));
                 *is_map_key = parent.is_some_and(|attribute| attribute.is(Trait::Map));

@@ -1,6 +1,6 @@
 //! Matches attribute paths across Terraform's and Pulumi's naming conventions.
 
-use json_diff::path::{Path, Step};
+use json_diff::path::Path;
 use serde::Deserialize;
 
 /// A dotted pattern over folded attribute names, such as `spec.**.limits.*`.
@@ -57,8 +57,11 @@ pub fn is_plural_of(singular: &str, name: &str) -> bool {
 
 /// Makes `cidr_blocks` and `cidrBlocks` the same name.
 pub fn fold_name(name: &str) -> String {
-    let mut folded = name.to_ascii_lowercase();
-    folded.retain(|character| character != '_');
+    let mut folded = String::with_capacity(name.len());
+    for word in name.split('_') {
+        folded.push_str(word);
+    }
+    folded.make_ascii_lowercase();
     folded
 }
 
@@ -70,10 +73,7 @@ pub fn has_folded_prefix(name: &str, prefix: &str) -> bool {
 
 /// Returns the folded keys of a path, without list indexes.
 pub fn attribute_names(path: &Path) -> Vec<String> {
-    path.0
-        .iter()
-        .filter_map(|step| if let Step::Key(key) = step { Some(fold_name(key)) } else { None })
-        .collect()
+    path.keys().map(fold_name).collect()
 }
 
 fn matches_path(pattern: &[String], names: &[String], allow_prefix: bool) -> bool {

@@ -5,7 +5,7 @@ use crate::normalize::is_container_default;
 use crate::providers::facts::uses_awsvpc;
 use crate::schema::{Cause, DiffRow, Evidence, ReallyChanges};
 use crate::syntax::cursor::Cursor;
-use json_diff::path::{Path, PathSyntax, Step};
+use json_diff::path::{Path, PathSyntax};
 
 /// Marks the rows inside `document` that only add or remove a default, unless no other row shows an edit.
 pub fn clear_container_defaults(resource: &Documents, document: &Path, rows: &mut [DiffRow]) {
@@ -31,8 +31,6 @@ fn is_default_row(row: &DiffRow, is_awsvpc: bool) -> Option<bool> {
     let path = Path::parse(&row.path, PathSyntax::Own).ok()?;
 
     // The first key is the attribute.
-    let keys =
-        path.0.iter().filter_map(|step| if let Step::Key(key) = step { Some(key.as_str()) } else { None });
-    let inside: Vec<&str> = keys.skip(1).collect();
+    let inside: Vec<&str> = path.keys().skip(1).collect();
     Some(is_container_default(&inside, value.text.as_deref()?, is_awsvpc))
 }

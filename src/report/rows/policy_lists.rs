@@ -38,9 +38,7 @@ pub fn is_in_statement(path: &Path) -> bool {
 }
 
 fn takes_list(path: &Path) -> bool {
-    let keys =
-        path.0.iter().filter_map(|step| if let Step::Key(key) = step { Some(key.as_str()) } else { None });
-    let inside: Vec<&str> = keys.skip_while(|key| *key != "Statement").skip(1).collect();
+    let inside: Vec<&str> = path.keys().skip_while(|key| *key != "Statement").skip(1).collect();
     matches!(
         inside[..],
         ["Action" | "NotAction" | "Resource" | "NotResource"]

@@ -2,7 +2,7 @@
 
 use super::transition::{DELETION_POLICY, REPLACE_POLICY};
 use crate::syntax::cursor::Cursor;
-use json_diff::path::{Path, Step};
+use json_diff::path::Path;
 
 /// Whether the CDK writes this key of `Metadata` for its own use.
 pub fn is_cdk_metadata(key: &str) -> bool {
@@ -16,11 +16,7 @@ pub fn is_bookkeeping(address: &str, resource: Cursor, path: &Path) -> bool {
         return false;
     };
 
-    let keys: Vec<&str> = path
-        .0
-        .iter()
-        .filter_map(|step| if let Step::Key(key) = step { Some(&**key) } else { None })
-        .collect();
+    let keys: Vec<&str> = path.keys().collect();
     match keys[..] {
         ["Metadata", key, ..] => is_cdk_metadata(key),
         ["DependsOn"] => true,
