@@ -5,6 +5,9 @@ use std::ops::Range;
 /// Shorter words are abbreviations or versions.
 const MIN_LENGTH: usize = 10;
 
+/// Shorter words are not access tokens.
+pub const MIN_TOKEN: usize = 20;
+
 pub fn is_base64(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'/' | b'-' | b'_')
 }

@@ -3,7 +3,9 @@
 mod generated;
 mod search;
 mod text;
+mod urls;
 
 pub use generated::{generated_words, is_base64};
 pub use search::{CredentialSearch, credentials_in, decoded, may_hold_secret};
-pub use text::{credentials, url_passwords};
+pub use text::credentials;
+pub use urls::url_passwords;

@@ -3,7 +3,8 @@
 //! The language of the text is unknown, so a value ends only where it would end in all of them: at its closing quote, or
 //! else after its line and all lines that may continue it.
 
-use super::generated::generated_words;
+use super::generated::{MIN_TOKEN, generated_words};
+use super::urls::url_passwords;
 use crate::secret_names::{
     NameKind, is_reference, is_secret_data, is_secure_type, is_variable_name, is_variable_value,
 };
@@ -33,7 +34,6 @@ const TOKEN_PREFIXES: [&str; 11] = [
     "hvs.",
     "eyJhbGci",
 ];
-const MIN_TOKEN: usize = 20;
 
 /// A word on a line, and the text after which the rest of that line holds a credential.
 const COMMANDS: [(&str, &str); 13] = [
@@ -596,50 +596,6 @@ fn private_keys(text: &str) -> Vec<Range<usize>> {
     keys
 }
 
-/// Locates the passwords in URLs, which may contain unescaped delimiters, and the keys of Slack webhooks.
-pub fn url_passwords(text: &str) -> Vec<Range<usize>> {
-    let (mut passwords, mut start) = (Vec::new(), 0);
-    if !json::contains(text, "://") {
-        return passwords;
-    }
-
-    // A quote ends a URL only if one may have opened it.
-    let first_quote = text.find('"').unwrap_or(text.len());
-    for part in text.split("://") {
-        let ends: &[char] = if first_quote < start { &[' ', '\t', '\n', '"'] } else { &[' ', '\t', '\n'] };
-        let url = part.split(ends).next().unwrap_or_default();
-        if start > 0
-            && let Some(password) = url_password(url)
-        {
-            passwords.push(start + password.start..start + password.end);
-        }
-        // An access token may take the place of the user name.
-        let user = url.split('/').next().and_then(|host| host.rsplit_once('@')?.0.split(':').next());
-        if let Some(user) = user.filter(|user| start > 0 && is_token(user)) {
-            passwords.push(start..start + user.len());
-        }
-        start += part.len() + "://".len();
-    }
-    passwords
-}
-
-fn is_token(user: &str) -> bool {
-    let is_long_hex = user.len() >= MIN_TOKEN && user.bytes().all(|byte| byte.is_ascii_hexdigit());
-    is_long_hex || !generated_words(user).is_empty()
-}
-
-fn url_password(url: &str) -> Option<Range<usize>> {
-    if let Some(key) = url.strip_prefix("hooks.slack.com/services/") {
-        return (key.len() >= MIN_TOKEN).then_some(url.len() - key.len()..url.len());
-    }
-    let (user, password) = url.rsplit_once('@')?.0.split_once(':')?;
-    let has_port =
-        password.split_once(['/', '?', ',', ';']).is_some_and(|(port, _)| port.parse::<u16>().is_ok());
-    let start = user.len() + 1;
-    (!user.contains(['/', '?', '[']) && !has_port && !password.is_empty() && !is_reference(password))
-        .then_some(start..start + password.len())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -709,6 +665,7 @@ mod tests {
         "https://keep.blob.core.windows.net/a?sv=1&sig=XXXX",
         "postgres://keep:XX@X/X@keep/db",
         "mysql://keep:XX\\\"XX@keep/db",
+        r#"{"keep":"mysql://keep:XX\",XX@keep/db","keep":"keep@keep"}"#,
         "[\"https://keep:XX@keep\",\"keep@keep\"]",
         "https://hooks.slack.com/services/T0000000/B0000000/XXXX keep",
         "curl -H 'Authorization: Bearer XXXX'\nkeep",

@@ -77,6 +77,8 @@ describe("secrets", () => {
     [`+ env = ${JSON.stringify('[{"name":"TOKEN","value":"new-canary"}]')}`, "new-canary", "(secret)"],
     ['+ url = "redis://:new-canary@db"', "new-canary", "(secret)"],
     ["~ size = 1 -> 2", "postgres://u:p@s/s@db/x", "postgres://u:(secret)@db/x"],
+    ["~ size = 1 -> 2", `https://${"0a".repeat(20)}:hunter2@git/x`, "https://(secret):(secret)@git/x"],
+    ["~ size = 1 -> 2", '"db" at "pg://u:p\\",s@db"', '"db" at "pg://u:(secret)@db"'],
     ['+ name = "ordinary"', "ordinary https://host:8443/a@b", "ordinary https://host:8443/a@b"],
   ])("with %s, an error shows %s as %s", (line, value, shown) => {
     expect(errors(planText("update", [line]), `│ Error: bad ${value}`, "│", `│ Got ${value}`)).toMatchObject([
