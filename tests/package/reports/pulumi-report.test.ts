@@ -244,6 +244,16 @@ describe("a changed provider has a row", () => {
     expect(toText(plan)).toMatchSnapshot();
   });
 
+  test("beside an edited input that is also named provider", () => {
+    const old = { inputs: { provider: "github" }, provider: providerOf("east") };
+    const now = { inputs: { provider: "gitlab" }, provider: providerOf("west") };
+
+    expect(rowsIn(preview([{ op: "update", type: QUEUE, name: "jobs", old, now }]))).toEqual([
+      ["provider", '"github"', '"gitlab"'],
+      ["provider", '"east"', '"west"'],
+    ]);
+  });
+
   test.each([
     ["an equal", "jobs"],
     ["an edited", "tasks"],
