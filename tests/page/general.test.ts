@@ -2,7 +2,7 @@
 /** @module-tag thorough */
 
 import { beforeEach, describe, expect, test } from "vitest";
-import { LARGE_INPUT, onDisk, Site, violations } from "../support/browser/page.js";
+import { LARGE_INPUT, onDisk, Site, SLOW_STEP, violations } from "../support/browser/page.js";
 
 const site = await Site.open();
 const shown = await site.tab();
@@ -370,9 +370,9 @@ test("compares two documents of 10 MB", LARGE_INPUT, async () => {
   await shown.page.getByRole("button", { name: "Shortcuts", exact: true }).click();
   await shown.page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
   await expect
-    .poll(() => shown.page.locator(".chip").allInnerTexts())
+    .poll(() => shown.page.locator(".chip").allInnerTexts(), SLOW_STEP)
     .toEqual([expect.stringContaining("a.json"), expect.stringContaining("b.json")]);
-  await expect.poll(() => shown.rows()).toEqual(["[*].on | true | false | Changed"]);
+  await expect.poll(() => shown.rows(), SLOW_STEP).toEqual(["[*].on | true | false | Changed"]);
   expect(await shown.attributes("tbody.row", "data-path")).toEqual(["items[149999].on"]);
 });
 
