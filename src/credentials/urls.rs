@@ -18,8 +18,7 @@ pub fn url_passwords(text: &str) -> Vec<Range<usize>> {
     let mut start = 0;
     for part in text.split(SCHEME_END) {
         if start > 0 {
-            let url = leading_url(part, strings.innermost());
-            let found = [user_token(url), password(url)].into_iter().flatten();
+            let found = credentials_of(leading_url(part, strings.innermost()));
             passwords.extend(found.map(|range| start + range.start..start + range.end));
         }
         strings.read(part);
@@ -75,6 +74,14 @@ fn leading_url(text: &str, string: Option<EscapeDepth>) -> &str {
     };
     let end = word.match_indices('"').map(|(at, _)| at).find(closes_string);
     &word[..end.unwrap_or(word.len())]
+}
+
+/// The token and the password of a URL. After an unbalanced quote, the URL may really end at its first quote, so that is tried too.
+fn credentials_of(url: &str) -> impl Iterator<Item = Range<usize>> {
+    let before_quote = url.split('"').next().unwrap_or(url);
+    let token = user_token(url).or_else(|| user_token(before_quote));
+    let password = password(url).or_else(|| password(before_quote));
+    token.into_iter().chain(password)
 }
 
 /// An access token may take the place of the user name.
@@ -134,6 +141,19 @@ mod tests {
         ];
         for text in texts {
             assert_eq!(passwords(text), [""; 0], "{text}");
+        }
+    }
+
+    #[test]
+    fn an_unbalanced_quote_uncovers_nothing() {
+        let texts = [
+            r#"end", "https://abcdefabcdefabcdefabcdef@git","ops@example.com""#,
+            r#"end", "https://abcdefabcdefabcdefabcdef@git","owner":"ops@example.com""#,
+            r#"end", "mysql://app:abcdefabcdefabcdefabcdef@db","owner":"${user}@example.com""#,
+        ];
+        for text in texts {
+            let found = passwords(text);
+            assert!(found.iter().any(|each| each.contains("abcdefabcdefabcdefabcdef")), "{text}");
         }
     }
 
