@@ -3,7 +3,7 @@
 use json_diff::kinds::Severity;
 use json_diff::pulumi_value::signature;
 use serde_json::{Map, Value, json};
-use whyreplace::schema::{Action, Certainty, Grade, OldIs, Options, Outcome, UnlistedKind};
+use whyreplace::schema::{Action, Certainty, Grade, Options, Outcome, UnlistedKind};
 use whyreplace::{Comparison, ExtraInputs};
 
 use super::accept::accept;
@@ -35,9 +35,7 @@ impl Pair {
     /// Scope keywords and normalizers never make a verdict more destructive, unless they conflict.
     pub fn settling_never_strengthens(&self, costs: &Rules, settling: &Rules) {
         let all = joined(costs, settling);
-        // `optional` marks a key as an input, so its omission is a change even if the old document is state.
-        let may_reveal_omission = self.options.old_is == Some(OldIs::State) && has(&all, "\"optional");
-        if may_turn_round(&all) || may_reveal_omission {
+        if may_turn_round(&all) {
             return;
         }
         if whyreplace::check_rules(written(&all)).iter().any(|said| said.severity == Severity::Error) {
