@@ -18,13 +18,13 @@ import { browserPath } from "../../../scripts/serve/browser.mjs";
 import { serve } from "../../../scripts/serve/serve.mjs";
 
 /** Generous for a busy machine, but below the test timeout, so that a failure names its locator. */
-const { BROWSER_TIMEOUT_MS = 60_000 } = process.env;
+const { BROWSER_TIMEOUT_MS = 30_000 } = process.env;
 
-/** For one step on megabytes of input, which can take over a minute on two busy cores. It only detects a hang. */
-export const SLOW_STEP = { timeout: 180_000 };
+/** For a test with megabytes of input, which takes about half a minute on two busy cores. */
+export const LARGE_INPUT = { timeout: 180_000 };
 
-/** For a test that has such steps. */
-export const LARGE_INPUT = { timeout: 2 * SLOW_STEP.timeout };
+/** For one step of such a test. */
+export const SLOW_STEP = { timeout: LARGE_INPUT.timeout / 2 };
 
 const FLAGS = [
   "--no-sandbox",
@@ -176,7 +176,7 @@ export class Shown {
     readonly faults: string[],
   ) {}
 
-  /** Gives each Playwright call of the current test the time of a {@link SLOW_STEP}. Pass it to `expect.poll` explicitly. */
+  /** Applies {@link SLOW_STEP} to the Playwright calls of the current test. It does not affect `expect.poll`. */
   allowSlowSteps(): void {
     this.page.setDefaultTimeout(SLOW_STEP.timeout);
     onTestFinished(() => this.page.setDefaultTimeout(Number(BROWSER_TIMEOUT_MS)));
