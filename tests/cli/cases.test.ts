@@ -1,10 +1,11 @@
 // Runs the command line on the inputs in cases/, and checks what its output must and must not contain. The expectations are model-labelled.
+// The whole output of each case is a snapshot beside its input.
 
 import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { COLUMNS } from "#package/render/text/lines.js";
-import { runCliIn } from "../support/run-cli.js";
+import { type CliResult, runCliIn } from "../support/run-cli.js";
 
 /** An entry of a cases.json. `matches` and `lacks` are patterns for standard output, and `errors` for standard error. */
 interface CliCase {
@@ -25,6 +26,18 @@ function unwrapped(text: string): string {
 
 const isFound = (pattern: string, ...texts: string[]) => texts.some((text) => RegExp(pattern).test(text));
 
+/** An HTML report embeds the element, whose bundle and hash change with every edit of the page. */
+const withoutBundle = (html: string) =>
+  html
+    .replace(/(?<=<script type="module">).*?(?=<\/script>)/s, "…")
+    .replace(/(?<=script-src 'sha256-)[^']+/, "…");
+
+function transcript(args: string[], { status, stdout, stderr }: CliResult): string {
+  const output = args.includes("--html") ? withoutBundle(stdout) : stdout;
+  const errors = stderr && `[standard error]\n${stderr}`;
+  return `$ whyreplace ${args.join(" ")}\n${output}${errors}[exit code ${status}]\n`;
+}
+
 test("forbidden text is found across a wrapped line, but not across two statements", () => {
   expect(unwrapped(`${"x".repeat(COLUMNS - 4)} no\n  change`)).toMatch(/no change/);
   expect(unwrapped("no\n  change")).not.toMatch(/no change/);
@@ -34,8 +47,17 @@ describe.each(readdirSync(CASES))("%s", (name) => {
   const folder = join(CASES, name);
   const cases: CliCase[] = JSON.parse(readFileSync(join(folder, "cases.json"), "utf8"));
 
-  test.each(cases)("$id", ({ purpose, args, expect: { exit, matches = [], lacks = [], errors = [] } }) => {
-    const { status, stdout, stderr } = runCliIn(folder, args);
+  test("each snapshot belongs to one case", () => {
+    const ids = cases.map(({ id }) => id);
+    const snapshots = readdirSync(folder).filter((file) => file.endsWith(".out"));
+    expect(new Set(ids).size).toBe(ids.length);
+    expect(snapshots.filter((file) => !ids.includes(basename(file, ".out")))).toEqual([]);
+  });
+
+  test.each(cases)("$id", async ({ id, purpose, args, expect: expected }) => {
+    const { exit, matches = [], lacks = [], errors = [] } = expected;
+    const result = runCliIn(folder, args);
+    const { status, stdout, stderr } = result;
     const isWrapped = !args.some((flag) => ["--markdown", "--json", "--html"].includes(flag));
 
     expect(exit, purpose).toContain(status);
@@ -47,5 +69,6 @@ describe.each(readdirSync(CASES))("%s", (name) => {
       },
       purpose,
     ).toEqual({ missing: [], forbidden: [], missingErrors: [] });
+    await expect(transcript(args, result)).toMatchFileSnapshot(join(folder, `${id}.out`));
   });
 });
