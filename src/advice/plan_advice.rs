@@ -59,7 +59,8 @@ impl PlanAdvice {
             None => !changes_security(plan, index),
         };
         let is_moved = |index| {
-            plan.moves().set_of(index).is_some_and(|set| set.doubt.is_none()) && !subject.is_template()
+            plan.moves().set_of(index).is_some_and(|set| set.doubt.is_none())
+                && !subject.change.tool.pins_addresses
         };
 
         let mut advice = explain(subject);

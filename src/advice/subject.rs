@@ -80,7 +80,7 @@ impl<'p> Subject<'p> {
 
     /// Whether the tool compares templates, so that no difference comes from a provider or from state.
     pub fn is_template(&self) -> bool {
-        self.change.tool.pins_addresses
+        self.change.tool.compares_configurations
     }
 
     /// Creates advice that applies if the change is unintended.

@@ -117,7 +117,7 @@ fn stated_safeguard(
     assessed: Option<&(Impact, Option<Stake>)>,
 ) -> Option<(Impact, Option<Stake>)> {
     let stake = assessed.and_then(|(_, stake)| stake.as_ref());
-    if !change.tool.borrows_types || stake.is_some_and(|stake| stake.holds_data == HoldsData::Surely) {
+    if !change.tool.lists_own_resources || stake.is_some_and(|stake| stake.holds_data == HoldsData::Surely) {
         return None;
     }
 
@@ -156,7 +156,7 @@ fn assess_type(
 ) -> Option<(Impact, Option<Stake>)> {
     let change = &plan.changes()[id];
     // Provider behavior is predicted only for an action that a tool has yet to apply. In a list, the rules may supply it.
-    let has_action = change.stated.is_some() || change.tool.borrows_types;
+    let has_action = change.stated.is_some() || change.tool.lists_own_resources;
     let is_planned = has_action && !plan.has_happened(change);
 
     let typed = TypedChange { plan, id, change, action, resource_type, is_planned };

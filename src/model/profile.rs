@@ -30,13 +30,19 @@ pub struct ToolProfile {
     pub cascades_silently: bool,
     /// Whether its types may be spelled as those of any other tool. They hold the same data, but have none of that tool's defaults.
     pub borrows_types: bool,
+    /// Whether a provider stands between the configuration and the service, and may add defaults or rewrite values.
+    pub has_providers: bool,
+    /// Whether the tool hands over a list of its own resources. It has no outputs or configuration, and rules may decide its actions.
+    pub lists_own_resources: bool,
+    /// Whether a value refers to a resource by spelling out its address.
+    pub refers_by_address: bool,
     /// Whether a rename is fixed by keeping the old address rather than by a move. The reader then finds the renames.
     pub pins_addresses: bool,
     /// Whether a replacement trigger is a resource rather than a value.
     pub triggers_by_resource: bool,
     /// Whether text output lists drift like planned changes, and retained resources like deletions.
     pub prints_state_changes: bool,
-    /// Whether it compares two configurations, so that a property that it lists as changed was edited.
+    /// Whether it compares two configurations, so that a changed property was edited, and no difference comes from state.
     pub compares_configurations: bool,
     /// Whether a resource of this type has the properties of a template.
     pub template_form: fn(&str) -> Option<TemplateForm>,
@@ -76,6 +82,9 @@ impl ToolProfile {
         diffs_on_apply: false,
         cascades_silently: true,
         borrows_types: false,
+        has_providers: true,
+        lists_own_resources: false,
+        refers_by_address: false,
         pins_addresses: false,
         triggers_by_resource: false,
         prints_state_changes: false,

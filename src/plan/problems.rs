@@ -53,7 +53,7 @@ impl ReviewedPlan {
 
         // A tool's rule table covers all its types, whichever this plan has.
         let are_lists =
-            plans.iter().all(|plan| plan.changes().iter().all(|change| change.tool.borrows_types));
+            plans.iter().all(|plan| plan.changes().iter().all(|change| change.tool.lists_own_resources));
         let used_names = if are_lists { None } else { Some(&names) };
         first.inputs.rules.diagnostics(used_names, &needing_rules, mistakes)
     }

@@ -162,7 +162,7 @@ fn add_secrets(texts: &mut SecretTexts, change: &ResourceChange, reviewed: &Revi
         }
         texts.add_credentials(document, document.root(), NameKind::Plain);
         texts.add_of(document, reviewed.decision().differences.rules());
-        if change.tool.borrows_types || reviewed.decision().plan_metadata.stated.is_none() {
+        if change.tool.lists_own_resources || reviewed.decision().plan_metadata.stated.is_none() {
             texts.add_state(document);
         }
     }

@@ -97,7 +97,7 @@ fn is_unmarked(Subject { change, .. }: &Subject) -> bool {
 /// For each forcing attribute, the entry that says how to change it in place. `None` if anything else forces the replacement.
 fn in_place_facts(subject: &Subject, lead: Option<&Advice>) -> Option<Vec<&'static AttributeFact>> {
     // The entries describe Terraform's providers, which a tool's own list does not use.
-    let is_own_list = subject.change.tool.borrows_types;
+    let is_own_list = subject.change.tool.lists_own_resources;
     if is_own_list || !is_still_replaced(subject, lead) || !subject.change.other_reasons.is_empty() {
         return None;
     }

@@ -21,7 +21,9 @@ struct InvolvedMoves<'p> {
 impl<'p> InvolvedMoves<'p> {
     fn of(subject: &Subject<'p>, kind: MoveKind) -> Option<InvolvedMoves<'p>> {
         let moves = subject.plan.moves();
-        let set = moves.set_of(subject.index).filter(|set| set.kind == kind && !subject.is_template())?;
+        let set = moves
+            .set_of(subject.index)
+            .filter(|set| set.kind == kind && !subject.change.tool.pins_addresses)?;
         let member = moves.effect(subject.index)?.member;
         Some(InvolvedMoves {
             set,

@@ -9,7 +9,7 @@ use json_diff::path::{Path, Step};
 /// The resource or one of its roots was renamed. The advice covers every rename in the stack, because pinning only some resources of a
 /// construct can still replace or empty them.
 pub fn new_logical_ids(subject: &Subject, _: Option<&Advice>) -> Option<Advice> {
-    if !subject.is_template() {
+    if !subject.change.tool.pins_addresses {
         return None;
     }
 

@@ -44,8 +44,7 @@ pub fn probable_default(changed: &ChangedAttributes) -> Option<Advice> {
     if !changed.is_replaced() || changed.change.written.is_some() || changed.reviewed.has_three_sides() {
         return None;
     }
-    // A tool's own list has no provider that could add a default.
-    if changed.change.tool.borrows_types {
+    if !changed.change.tool.has_providers {
         return None;
     }
 

@@ -282,16 +282,14 @@ pub fn edited(changed: &ChangedAttributes) -> Option<Advice> {
 
 /// Whether the values reach a service, unlike those that only trigger a replacement.
 fn has_provider(Selection { changed, attributes, .. }: &Selection) -> bool {
-    !ATTRIBUTES.is_local(&changed.change.r#type)
-        && !changed.change.tool.borrows_types
+    changed.change.tool.has_providers
+        && !ATTRIBUTES.is_local(&changed.change.r#type)
         && !attributes.iter().any(|attribute| attribute.difference.is_property_in(&ATTRIBUTES.triggers))
 }
 
 fn restore_unnamed(changed: &ChangedAttributes, properties: Vec<FixedProperty>) -> Advice {
     let edit = Edit { properties, ..Edit::default() };
-    let has_provider = !changed.is_template()
-        && !changed.change.tool.borrows_types
-        && !ATTRIBUTES.is_local(&changed.change.r#type);
+    let has_provider = changed.change.tool.has_providers && !ATTRIBUTES.is_local(&changed.change.r#type);
     changed.advice(Situation::Edited { edit, cause: None, has_provider })
 }
 

@@ -196,8 +196,7 @@ impl ReviewedPlan {
                     && supplied.as_ref().zip(value).is_some_and(|(supplied, value)| {
                         !supplied.iter().any(|(_, known)| known.texts.iter().any(|text| value.contains(text)))
                     });
-                // A template names the resources that a value refers to.
-                let is_literal = self.changes()[index].tool.pins_addresses
+                let is_literal = self.changes()[index].tool.refers_by_address
                     && attribute.difference.class == Classification::Different
                     && !sources.iter().any(|source| {
                         let old = raw_at(&reviewed.documents.old, attribute.path());

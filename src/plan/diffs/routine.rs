@@ -121,7 +121,7 @@ impl ReviewedPlan {
             .any(|(_, other)| routine.is_shared_by(&other.r#type) && may_refer_to(other, change));
         // A list has no outputs.
         let may_be_exported = change.may_be_exported.unwrap_or_else(|| {
-            change.tool.borrows_types
+            change.tool.lists_own_resources
                 || neighbors
                     .any(|(index, other)| other.section == Section::Output && self.becomes_unknown(index))
         });

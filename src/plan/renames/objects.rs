@@ -116,8 +116,7 @@ impl<'p> Objects<'p> {
                 exported.push(Values::of(&document));
             }
         }
-        // A template refers to a resource by its address.
-        if change.tool.pins_addresses {
+        if change.tool.refers_by_address {
             identities.push(change.address.clone());
         }
 

@@ -22,6 +22,8 @@ pub static PROFILE: ToolProfile = ToolProfile {
     syntax: ConfigSyntax::Yaml,
     reasons: &[(REMOVED, Event::Removed), (CONDITION, Event::Condition), (TYPE_CHANGE, Event::TypeChange)],
     cascades_silently: false,
+    has_providers: false,
+    refers_by_address: true,
     pins_addresses: true,
     compares_configurations: true,
     is_bookkeeping,

@@ -12,6 +12,8 @@ pub static PROFILE: ToolProfile = ToolProfile {
     references: ReferenceDetail::Resource,
     cascades_silently: false,
     borrows_types: true,
+    has_providers: false,
+    lists_own_resources: true,
     template_form: |name| is_template_type(name).then_some(TemplateForm::Listed),
     mark_row: |name, row| if is_template_type(name) { marks::mark_row(name, row) } else { None },
     access_role: access::access_role,
