@@ -26,6 +26,6 @@ export function toHtml(report: PlainReport, { title, gate: result }: HtmlOptions
   // The CommonJS build has its own copy of this module's imports, so only `toJSON` tells a live report from a stored one.
   const isStored = typeof Object(report).toJSON !== "function";
   const current = isStored ? migrateReport(report) : report;
-  const gate = gateViewOf(result, { verbose: true, isComment: false });
+  const gate = gateViewOf(result, { verbose: true, surface: "html" });
   return [...asHtml(current, { title, gate })].join("");
 }

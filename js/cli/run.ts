@@ -14,6 +14,7 @@ import { renderText } from "../render/text/report.js";
 import { comparedPlansView } from "../view/plan/summary/compared-plans.js";
 import { type GateOutcome, gateView } from "../view/plan/summary/gate.js";
 import { reportView } from "../view/report.js";
+import type { ViewOptions } from "../view/types.js";
 import { writeCiFiles } from "./ci-files.js";
 import { ciSummary, UNKNOWN_SUMMARY } from "./ci-summary.js";
 import { displayName } from "./documents.js";
@@ -60,7 +61,7 @@ async function run(args: readonly string[]): Promise<Exit> {
   const html = () =>
     asHtml(gated, {
       title: request.title,
-      gate: gate && gateView(gate, { verbose: true, isComment: false, isCommandLine: true }),
+      gate: gate && gateView(gate, { verbose: true, surface: "cli-html" }),
     });
   writeCiFiles(
     () => (exit === EXIT.refused ? UNKNOWN_SUMMARY : ciSummary(reports, request.gate.factsAreRules)),
@@ -95,15 +96,14 @@ function printed(
   if (output === "json") return asJson(shown);
 
   const isAboutPlans = "losses" in shown;
-  const options = {
+  const options: ViewOptions = {
     verbose,
     gated: gate.failOn.length > 0,
     isReview: output === "markdown",
-    isCommandLine: true,
+    surface: output === "markdown" ? "cli-markdown" : "cli-text",
   };
   const view = () => (isAboutPlans ? comparedPlansView(shown, options) : reportView(shown, options));
-  const result =
-    outcome && gateView(outcome, { verbose, isComment: output === "markdown", isCommandLine: true });
+  const result = outcome && gateView(outcome, options);
   if (output === "markdown") {
     const verboseHint = verbose ? undefined : "Run whyreplace with `--verbose` for details.";
     return [renderMarkdown(view(), { title, verboseHint, gate: result })];

@@ -185,9 +185,9 @@ export const gateDetails = ({ causes: { items, omitted }, notes }: GateView): Ri
   ...notes,
 ];
 
-export function allowCaption({ allowEntries: { items, omitted }, isCommandLine }: GateView): RichText {
-  const list = isCommandLine ? rich`a file for ${code("--allow")}` : rich`the gate's ${code("allow")} list`;
-  const verbose = isCommandLine ? code("--verbose") : ["The verbose report"];
+export function allowCaption({ allowEntries: { items, omitted }, hasFlags }: GateView): RichText {
+  const list = hasFlags ? rich`a file for ${code("--allow")}` : rich`the gate's ${code("allow")} list`;
+  const verbose = hasFlags ? code("--verbose") : ["The verbose report"];
   if (items.length === 0)
     return rich`To approve, write an entry with the real address in ${list}. An address that has a secret is not shown.`;
   const rest =

@@ -24,7 +24,7 @@ const mergeKey = (diagnostic: Diagnostic): string | Diagnostic =>
   diagnostic.subjects ? `${diagnostic.code} ${diagnostic.message}` : diagnostic;
 
 /** One diagnostic for equal ones. Its first notes count what they apply to or, in a verbose report, name it. */
-function withCountedSubjects(equal: NonEmpty<Diagnostic>, { verbose, isPage }: ViewOptions): Diagnostic {
+function withCountedSubjects(equal: NonEmpty<Diagnostic>, { verbose, surface }: ViewOptions): Diagnostic {
   if (equal[0].subjects === undefined) return equal[0];
 
   const { subjects: _, source, ...first } = equal[0];
@@ -36,7 +36,9 @@ function withCountedSubjects(equal: NonEmpty<Diagnostic>, { verbose, isPage }: V
   );
 
   const counts = [...groupBy(named, ({ label }) => label)].map(([label, all]) =>
-    verbose || isPage ? listNote({ label, names: all.map(({ name }) => name) }) : `${label}: ${all.length}`,
+    verbose || surface === "page"
+      ? listNote({ label, names: all.map(({ name }) => name) })
+      : `${label}: ${all.length}`,
   );
   return { ...first, ...(hasOneSource && source && { source }), notes: [...counts, ...first.notes] };
 }

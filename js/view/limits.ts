@@ -56,7 +56,7 @@ const PAGE_LIMITS: Partial<Record<Limit, number>> = {
   snippetCharacters: 1_000_000,
 };
 
-export function limitOf(name: Limit, { verbose, isPage }: ViewOptions): number {
+export function limitOf(name: Limit, { verbose, surface }: ViewOptions): number {
   if (verbose) return Number.POSITIVE_INFINITY;
-  return isPage ? (PAGE_LIMITS[name] ?? LIMITS[name]) : LIMITS[name];
+  return surface === "page" ? (PAGE_LIMITS[name] ?? LIMITS[name]) : LIMITS[name];
 }

@@ -33,16 +33,22 @@ export const joinRich = (texts: readonly RichText[], separator = " "): RichText 
 
 export const MAX_NAMED = 3;
 
-/** Formats "a, b and c", or "a, b, c and 2 more". A single further item is named. `isCut` tells that there may be more items. */
+interface EnumerationOptions {
+  /** Whether there may be more items. */
+  isCut?: boolean | undefined;
+  conjunction?: "and" | "or";
+}
+
+/** Formats "a, b and c", or "a, b, c and 2 more". A single further item is named. */
 export function enumerate<Element>(
   items: readonly Element[],
   format: (item: Element) => RichText,
-  isCut = false,
+  { isCut = false, conjunction = "and" }: EnumerationOptions = {},
 ): RichText {
   const isAbbreviated = items.length > MAX_NAMED + 1;
   const texts = (isAbbreviated ? items.slice(0, MAX_NAMED) : items).map((item) => format(item));
   if (isAbbreviated) texts.push(rich`${isCut ? "at least " : ""}${items.length - MAX_NAMED} more`);
-  return joinRich([joinRich(texts.slice(0, -1), ", "), texts.at(-1) ?? []], " and ");
+  return joinRich([joinRich(texts.slice(0, -1), ", "), texts.at(-1) ?? []], ` ${conjunction} `);
 }
 
 /** Converts a message that marks code with backticks. Backticks inside a quoted value are part of the value. */

@@ -18,6 +18,7 @@ import type {
 } from "../generated/types.js";
 import type { Snippet } from "../model/fix.js";
 import type { Truncated } from "../text/collections.js";
+import type { Surface } from "./surface.js";
 
 /** Prose with code spans. Any part can contain user input, so renderers must escape all of it. */
 export type RichText = readonly (string | { readonly code: string })[];
@@ -31,10 +32,8 @@ export interface ViewOptions {
   gated?: boolean | undefined;
   /** Whether the reader reviews intended changes, as in a comment. A review does not speculate about causes. */
   isReview?: boolean | undefined;
-  /** Whether the plan inspector shows the view. It has far more room than a terminal or a comment. */
-  isPage?: boolean | undefined;
-  /** Whether the command line prints the view. Other output names none of its flags. */
-  isCommandLine?: boolean | undefined;
+  /** The output that shows the view, `text` by default. The page has far more room, and its hints refer to its controls. */
+  surface?: Surface | undefined;
   /** The construct names that stand for the logical IDs and imports in a stack's values. */
   referenceNames?: ReferenceNames | undefined;
   /** The display names of a stack's Pulumi resources, by their addresses without the stack and project. */
@@ -116,6 +115,8 @@ export interface ResourceHeading {
   symbol: string;
   /** For example "replace", "destroy", "may update" or "replaced". */
   label: string;
+  /** Set if the label is a noun, such as "new revision", so that "of" must precede the name. */
+  isLabelNoun?: boolean | undefined;
   /** "new revision" or "new upload", if that qualifies the tool's own word for a routine replacement. */
   routine?: string;
   /** Whether the change destroys the object or deletes data. */
@@ -186,12 +187,13 @@ export interface CascadeView {
   elsewhere: RichText;
 }
 
-/** The explanation of one resource or a group of similar ones. The heading is that of the first. */
+/** A resource whose update is known only by the names of its changed keys. */
 export interface KeyLine {
   name: string;
   keys: string[];
 }
 
+/** The explanation of one resource or a group of similar ones. The heading is that of the first. */
 export interface ChangeView extends ResourceHeading {
   /** The name, a pattern such as `aws_subnet.private[*]` ×2, or a count such as "200 resources". */
   title: RichText;
@@ -358,6 +360,8 @@ export interface AttributeView {
   security?: Omit<SecurityChange, "path">;
   /** The diagnosis, such as "Type mismatch" or "Changed". */
   label: string;
+  /** Set for the row of a new asset, and for the one that only names attributes that become unknown. */
+  kind?: "new-asset" | "unknown-names";
   /** Whether the label says more than the symbol and values do. */
   notable: boolean;
   /** The evidence for the label, or the condition under which the values are equivalent. May be empty. */
@@ -425,7 +429,7 @@ export interface GateView {
   /** The conditions and patterns, as they were typed. Empty if there is no gate. */
   flags: string;
   /** Whether the gate was set with flags, rather than with the options of `gate()`. */
-  isCommandLine: boolean;
+  hasFlags: boolean;
   /** The IDs of the resources that fail the gate, and the names of the first three. */
   failing: { resources: number[]; names: RichText };
   /** The stacks that fail the gate, and those that have an approved or exempted change. */
@@ -472,8 +476,6 @@ export interface OutcomeView {
 }
 
 export interface VerdictOptions extends ViewOptions {
-  /** On the page, hints refer to its controls instead of command-line flags. */
-  surface?: "page";
   /** A diff log has no documents to which a resource type could apply. */
   isLog?: boolean;
 }

@@ -12,7 +12,7 @@ export function gateText(gate: GateView): string {
   const { result, flags, failing } = gate;
   const conditions = flags === "" ? [] : rich` (${code(flags)})`;
   const names = failing.names.length === 0 ? [] : rich`: ${failing.names}`;
-  const hint = result === "undecided" && gate.isCommandLine ? " The log has the cause." : "";
+  const hint = result === "undecided" && gate.hasFlags ? " The log has the cause." : "";
   return bold(gateCaption({ ...gate, flags: "" })) + inline(rich`${conditions}${names}.${hint}`);
 }
 
@@ -31,7 +31,7 @@ export function allowBlock(gate: GateView): MarkdownBlock {
   const count = totalOf(gate.allowEntries);
   if (count === 0) return paragraph("suggestion", "");
   const lines = allowFileLines(gate);
-  const means = gate.isCommandLine ? " with <code>--allow</code>" : "";
+  const means = gate.hasFlags ? " with <code>--allow</code>" : "";
   const summary = `<b>To pass the gate:</b> Approve the ${count === 1 ? "change" : "changes"}${means}.`;
   const entries = lines.length === 0 ? "" : `\n${codeBlock(lines, "json")}`;
   return paragraph("suggestion", details(summary, `${inline(allowCaption(gate))}\n${entries}`));

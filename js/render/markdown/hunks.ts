@@ -36,7 +36,7 @@ import { notableHidden } from "./omissions.js";
 /** For example "replace aws_db_instance.main (data loss)". */
 export function hunkTitle(heading: ResourceHeading, name: RichText): string {
   const dataLoss = dataLossCaption(heading);
-  const label = heading.label.endsWith("revision") ? `${heading.label} of` : heading.label;
+  const label = heading.isLabelNoun ? `${heading.label} of` : heading.label;
   const parts = [label, plainText(name), nameCaption(heading), dataLoss && `(${dataLoss})`];
   const title = parts.filter(Boolean).join(" ");
   return heading.routine ? `${title}: ${heading.routine}` : title;

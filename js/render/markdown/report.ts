@@ -47,12 +47,14 @@ export function toMarkdown(report: PlainReport, options: GatedMarkdownOptions | 
     verbose,
     gate: result,
   }: GatedMarkdownOptions = typeof options === "number" ? { limit: options } : options;
-  const gate = gateViewOf(result, { verbose, isComment: true });
-  return renderMarkdown(reportView(report, { verbose, isReview: true, gated: gate !== undefined }), {
-    title,
-    limit,
-    gate,
+  const gate = gateViewOf(result, { verbose, surface: "markdown" });
+  const view = reportView(report, {
+    verbose,
+    surface: "markdown",
+    isReview: true,
+    gated: gate !== undefined,
   });
+  return renderMarkdown(view, { title, limit, gate });
 }
 
 /** @internal */

@@ -45,7 +45,7 @@ export function toText(subject: PlainReport | Resource, options: TextOptions | n
     gate: result,
   }: TextOptions = typeof options === "number" ? { columns: options } : options;
   if (!("address" in subject)) {
-    const gate = gateViewOf(result, { verbose, isComment: false });
+    const gate = gateViewOf(result, { verbose, surface: "text" });
     return renderText(reportView(subject, { verbose, gated: gate !== undefined }), { color, columns, gate });
   }
   return rendered(changeLines(changeView(subject, { verbose, qualified: true }), lineWidth(columns)), color);

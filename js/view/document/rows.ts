@@ -95,7 +95,7 @@ const harmlessHeading = (resource: Resource, label: string): ResourceHeading => 
 
 function plainRow(heading: ResourceHeading, { attributes, hidden, notes, links = [] }: RowChanges): RowView {
   // Additions and removals have no limit of their own.
-  const limit = limitOf("attributes", { isPage: true });
+  const limit = limitOf("attributes", { surface: "page" });
   const shown = attributes.filter((line, index) => index < limit || line.security?.mayWeaken);
   const overflow = attributes.length - shown.length;
 

@@ -111,9 +111,7 @@ export function openKeysText(conclusion: Conclusion): RichText {
 function replacementText({ open, expected }: Conclusion, forcing: readonly OpenKey[]): RichText {
   if (forcing.length === 0) return [];
 
-  const keys = patternsText(forcing).map((part) =>
-    typeof part === "string" ? part.replace("and", "or") : part,
-  );
+  const keys = enumerate(forcing, ({ pattern }) => code(pattern), { conjunction: "or" });
   const outcome = expected.verdict === "likely-replace" ? "is likely replaced" : "is replaced";
   const loss = open?.mayLoseData ? ", which can delete its data" : "";
   return rich`If you removed ${keys}, the resource ${outcome}${loss}.`;

@@ -1,15 +1,12 @@
 // Names an option as the reader passes it: as a flag, or to the API.
 
 import { code } from "../rich-text.js";
+import { isCommandLine } from "../surface.js";
 import type { RichText, ViewOptions } from "../types.js";
 
 const FLAGS = { oldIs: "--old-is", rules: "--rules", type: "--type" };
 
-export function optionName(
-  name: keyof typeof FLAGS,
-  { isCommandLine }: ViewOptions,
-  value?: string,
-): RichText {
-  if (isCommandLine) return code(value === undefined ? FLAGS[name] : `${FLAGS[name]} ${value}`);
+export function optionName(name: keyof typeof FLAGS, { surface }: ViewOptions, value?: string): RichText {
+  if (isCommandLine(surface)) return code(value === undefined ? FLAGS[name] : `${FLAGS[name]} ${value}`);
   return code(value === undefined ? name : `${name}: "${value}"`);
 }

@@ -9,7 +9,7 @@ import { counterpartDiff } from "../plan/change/successors.js";
 import type { OutlinedStack } from "../plan/outline/stacks.js";
 import type { RichText } from "../types.js";
 import { isUnknown } from "../values/fold.js";
-import { areNewAssets, NEW_ASSET } from "./assets.js";
+import { areNewAssets } from "./assets.js";
 
 /** For example "Only assets change, in 2 resources". Empty if anything else does. */
 export function assetsHeadline(report: PlainPlan, stacks: readonly OutlinedStack[]): RichText {
@@ -62,5 +62,5 @@ const hasDiff = (resource: Resource): boolean => ["update", "replace"].includes(
 function isRevisionOf(old: Resource, created: Resource, owners: readonly Resource[]): boolean {
   const references = new Set(created.values.map(({ value }) => value.text));
   const hasOwner = owners.some(({ address }) => references.has(`"\${${address}}"`));
-  return hasOwner && counterpartDiff(old, created, {}).attributes.every(({ label }) => label === NEW_ASSET);
+  return hasOwner && counterpartDiff(old, created, {}).attributes.every(({ kind }) => kind === "new-asset");
 }

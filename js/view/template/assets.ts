@@ -5,19 +5,18 @@ import type { AttributeView, ValueView } from "../types.js";
 
 const SHOWN_DIGITS = 8;
 
-export const NEW_ASSET = "New asset";
-
 /** The values and the label of a row that the core marks as an asset. Its values differ in one hash. */
 export function assetChange(
   row: DiffRow,
-): Pick<AttributeView, "old" | "new" | "lines" | "label" | "notable"> {
+): Pick<AttributeView, "old" | "new" | "lines" | "label" | "kind" | "notable"> {
   const [before = [], after = []] = [row.old, row.new].map((side) => side?.text?.match(/[\da-f]{64}/g) ?? []);
   const index = before.findIndex((hash, position) => hash !== after[position]);
   return {
     old: shortHash(before[index]),
     new: shortHash(after[index]),
     lines: null,
-    label: NEW_ASSET,
+    label: "New asset",
+    kind: "new-asset",
     notable: true,
   };
 }
@@ -29,4 +28,4 @@ const shortHash = (hash = ""): ValueView => ({
 });
 
 export const areNewAssets = (rows: readonly AttributeView[]): boolean =>
-  rows.length > 0 && rows.every(({ label }) => label === NEW_ASSET);
+  rows.length > 0 && rows.every(({ kind }) => kind === "new-asset");

@@ -99,8 +99,6 @@ function sourcesOf(rows: readonly DiffRow[], resource: Resource): Map<DiffRow, D
   );
 }
 
-export const UNKNOWN_LABEL = "Known after apply";
-
 const unknownNames = (rows: readonly DiffRow[]): AttributeView => ({
   path: rows.map(({ label }) => displayPath(label)).join(", "),
   symbol: "~",
@@ -109,7 +107,8 @@ const unknownNames = (rows: readonly DiffRow[]): AttributeView => ({
   lines: null,
   summary: "known after apply",
   forcesReplacement: rows.every(({ forcesReplace }) => forcesReplace),
-  label: UNKNOWN_LABEL,
+  label: "Known after apply",
+  kind: "unknown-names",
   notable: false,
   note: [],
 });

@@ -43,7 +43,7 @@ export class PlanDocument {
   readonly #items: DocumentItem[] = [];
 
   constructor(private readonly plan: PlainPlan) {
-    this.#stacks = stacksOf(plan, { isPage: true }).sort(
+    this.#stacks = stacksOf(plan, { surface: "page" }).sort(
       (a, b) => stackRank(a.heading) - stackRank(b.heading),
     );
     this.#cards = this.#stacks.map((stack, index) => new StackCards(stack, index));

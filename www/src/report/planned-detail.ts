@@ -19,7 +19,7 @@ export function changeOf(resource: Resource, section: Section, plan: PlainPlan):
   if (section !== "resources") return { ...driftView(resource), otherAdvice: [], trace: [] };
 
   const tool = plan.stacks.find(({ name }) => name === resource.stack)?.tool;
-  const options = { tool, isQuestion: isQuestion(plan), withAllCode: true, isPage: true };
+  const options = { tool, isQuestion: isQuestion(plan), withAllCode: true, surface: "page" } as const;
   const causes = plan.causes.filter(
     ({ forces, affects }) => forces.includes(resource.id) || affects.includes(resource.id),
   );
@@ -46,7 +46,7 @@ export function valuesOf(
   const isNew = happensTo(resource).action !== "delete";
   const rows = (all: AttributeValue[] = []) =>
     truncate(all, keyLimits.unchanged ?? PAGE_SIZE, (value) => {
-      const row = valueRow(value, isNew, { isPage: true });
+      const row = valueRow(value, isNew, { surface: "page" });
       return areUnchanged ? asUnchanged(row) : row;
     });
   return { areUnchanged, set: rows(byUse.get(false)), unset: rows(byUse.get(true)) };

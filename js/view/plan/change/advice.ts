@@ -10,6 +10,7 @@ import { shortAddress } from "../../../text/names.js";
 import { capitalize, pluralize } from "../../../text/strings.js";
 import { limitOf } from "../../limits.js";
 import { code, fromMarkup, joinRich, MAX_NAMED, plainText, rich } from "../../rich-text.js";
+import { isCommandLine } from "../../surface.js";
 import type { AdviceView, ViewOptions } from "../../types.js";
 import type { ChangeGroup } from "../outline/outline.js";
 import { dataRisk, impactKey } from "../resource/impact.js";
@@ -179,11 +180,13 @@ function fixView(fix: Fix, { roots }: AdvisedGroup, options: AdviceOptions): Adv
 function procedureView(
   fix: Fix,
   steps: readonly string[],
-  { isFragment, verbose, isCommandLine }: AdviceOptions,
+  { isFragment, verbose, surface }: AdviceOptions,
 ): AdviceView {
   const introduction = introductionOf(fix);
   if (isFragment && !verbose) {
-    const hint = isCommandLine ? "Use `--verbose` for the steps." : "The verbose report has the steps.";
+    const hint = isCommandLine(surface)
+      ? "Use `--verbose` for the steps."
+      : "The verbose report has the steps.";
     return adviceView(fix, [introduction, hint, fix.cost]);
   }
 

@@ -106,11 +106,9 @@ function clause(causes: [Because, ...Because[]], resource: Resource): RichText {
     causes.map(({ path }) => path ?? ""),
     resource,
   );
-  const paths = enumerate(
-    labels,
-    (label) => (label ? code(displayPath(label)) : ["the value"]),
-    causes.length >= MAX_REASONS,
-  );
+  const paths = enumerate(labels, (label) => (label ? code(displayPath(label)) : ["the value"]), {
+    isCut: causes.length >= MAX_REASONS,
+  });
   const other = of ? code(shortAddress(of)) : null;
 
   if (event !== null) {

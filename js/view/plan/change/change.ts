@@ -71,7 +71,8 @@ export function groupView(group: ChangeGroup, options: ChangeOptions): ChangeVie
       : similarView(group, rows.length === 0, options);
 
   const isDeferral = group.isEdit && causes[0]?.kind === "deferred-read";
-  const root = { ...set, dataLoss: fields.dataLoss, label: fields.label, ...(isDeferral && DEFERRAL_NODE) };
+  const { dataLoss, label, isLabelNoun } = fields;
+  const root = { ...set, dataLoss, label, isLabelNoun, ...(isDeferral && DEFERRAL_NODE) };
   const cascade = cascadeView(group, root, options);
 
   const view: ChangeView = {

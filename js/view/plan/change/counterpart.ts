@@ -30,6 +30,7 @@ export function withCounterpart(view: ChangeView, group: ChangeGroup, options: C
     title: code(seriesName(successor.old)),
     cause: [],
     label: revisionLabel(root),
+    isLabelNoun: true,
     symbol: "+/-",
   };
 }

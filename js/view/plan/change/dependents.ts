@@ -5,7 +5,7 @@ import { isRevision } from "../../../model/actions.js";
 import type { PlanCause, Resource } from "../../../model/report.js";
 import { hasOwnSentences } from "../../template/access.js";
 import type { ViewOptions } from "../../types.js";
-import { type DiffView, diffOf, UNKNOWN_LABEL } from "../../values/attributes.js";
+import { type DiffView, diffOf } from "../../values/attributes.js";
 import { type Substitution, substitutionOf } from "../../values/fold.js";
 
 /** Returns a function that gives the diff of a dependent, without the rows that its links and the cause stand for. */
@@ -29,7 +29,7 @@ export function dependentReader(
 
 /** Whether a diff shows more than the names of values that become unknown. */
 export const hasOwnEdits = ({ attributes }: Pick<DiffView, "attributes">): boolean =>
-  attributes.some(({ summary, label }) => summary === undefined || label !== UNKNOWN_LABEL);
+  attributes.some(({ kind }) => kind !== "unknown-names");
 
 /** The logical IDs that new revisions replace in references. */
 export function revisedIds(roots: readonly Resource[]): Substitution[] {

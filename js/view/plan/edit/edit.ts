@@ -60,6 +60,7 @@ export function editView(
   return {
     ...heading,
     label: joined([...new Set(roots.map((each) => actionLabel(each)))]),
+    isLabelNoun: false,
     dataLoss: isUniform ? heading.dataLoss : "no",
     attributes: values?.attributes ?? [],
     hidden: values?.hidden ?? [],
@@ -142,8 +143,8 @@ function caption({ kind, probable }: PlanCause, { roots, created }: ChangeGroup)
 }
 
 /** An alert describes the effect on data, but not that on an identity. On the page, each row has both. */
-const impactNote = (resource: Resource, { isPage }: ChangeOptions): RichText =>
-  resource.atStake?.holdsData === "no" && !isPage ? impactText(resource) : [];
+const impactNote = (resource: Resource, { surface }: ChangeOptions): RichText =>
+  resource.atStake?.holdsData === "no" && surface !== "page" ? impactText(resource) : [];
 
 /** Returns a function that gives the rows of a resource under the heading of its edit. */
 export function editReader(

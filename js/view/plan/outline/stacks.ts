@@ -32,7 +32,7 @@ export function stacksOf(report: PlainPlan, options: ViewOptions): OutlinedStack
   const stacks = new Map(report.stacks.map((stack) => [stack.name, stack]));
   const names = new Set([resources, stacks, drift, outputs].flatMap((map) => [...map.keys()]));
 
-  const { verbose, isPage } = options;
+  const { verbose, surface } = options;
   const isReview = options.isReview || options.gated || !isQuestion(report);
   const isFragment = isShownAsFragment(report, options);
   // An error that no stack accounts for could belong to any of them.
@@ -75,8 +75,7 @@ export function stacksOf(report: PlainPlan, options: ViewOptions): OutlinedStack
       outline: outlines.get(name) ?? outlineOf([], []),
       options: {
         verbose,
-        isPage,
-        isCommandLine: options.isCommandLine,
+        surface,
         accessTables: stack?.accessTables,
         tool,
         isQuestion: !isReview,

@@ -71,11 +71,11 @@ export function resourceHeading(resource: Resource, qualified = false): Resource
 }
 
 /** A template's revision has a label of its own. Other tools keep their word for it. */
-function labelsOf(resource: Resource): Pick<ResourceHeading, "label" | "routine"> {
+function labelsOf(resource: Resource): Pick<ResourceHeading, "label" | "isLabelNoun" | "routine"> {
   const label = actionLabel(resource);
   if (!isRoutine(resource) || happensTo(resource).action !== "replace") return { label };
   return isDeclared(resource)
-    ? { label: revisionLabel(resource) }
+    ? { label: revisionLabel(resource), isLabelNoun: true }
     : { label, routine: routineNoun(resource) };
 }
 

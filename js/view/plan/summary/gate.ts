@@ -18,6 +18,7 @@ import { capitalize, HIDDEN, pluralize } from "../../../text/strings.js";
 import { actionCaption, setName } from "../../captions.js";
 import { limitOf } from "../../limits.js";
 import { fromMarkup, joinRich, MAX_NAMED, plainText, rich } from "../../rich-text.js";
+import { isCommandLine, isComment } from "../../surface.js";
 import type { GateView, RichText, ViewOptions } from "../../types.js";
 import { becauseText } from "../change/because.js";
 import { editHeading } from "../edit/edit-text.js";
@@ -33,23 +34,24 @@ export interface GateOutcome extends Partial<GateResult> {
 }
 
 /** A comment collapses the allow entries, so it has room for more. */
-export function gateView(outcome: GateOutcome, options: ViewOptions & { isComment: boolean }): GateView {
+export function gateView(outcome: GateOutcome, options: ViewOptions): GateView {
   const { result, report, resources = [], isApprovable, approved = [], exempted = [] } = outcome;
   const plan = isPlan(report) ? report : undefined;
   const limit = limitOf("related", options);
-  const entryLimit = options.isComment ? limitOf("changes", options) : limit;
+  const entryLimit = isComment(options.surface) ? limitOf("changes", options) : limit;
+  const hasFlags = isCommandLine(options.surface);
 
   return {
     result,
-    flags: options.isCommandLine ? flagsOf(outcome) : optionsOf(outcome),
-    isCommandLine: options.isCommandLine === true,
+    flags: hasFlags ? flagsOf(outcome) : optionsOf(outcome),
+    hasFlags,
     failing: { resources: resources.map(({ id }) => id), names: plan ? namesOf(resources) : [] },
     stacks: {
       failed: stacksOf(resources),
       excepted: stacksOf([...exempted, ...approved.map(({ resource }) => resource)]),
     },
     causes: plan ? causeLines(resources, plan.causes, limit) : emptyList(),
-    notes: [...(options.isCommandLine ? [] : obstacleNotes(outcome)), ...notesOf(outcome, limit)],
+    notes: [...(hasFlags ? [] : obstacleNotes(outcome)), ...notesOf(outcome, limit)],
     allowEntries: plan && isApprovable ? allowEntries(resources, plan, entryLimit) : emptyList(),
     approved: truncate(approved, limit, ({ resource, approval: { reason, until } }) => ({
       ...resourceHeading(resource, true),
