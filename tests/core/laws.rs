@@ -71,6 +71,8 @@ const SETTLING: &[&str] = &[
     "write-only",
     "ignore",
     "allow-extra",
+    "optional",
+    "optional(0)",
     "integer",
     "string",
     "case-insensitive",
@@ -132,6 +134,18 @@ fn a_list_that_loses_an_unknown_element_is_predicted_to_change() {
     let suggested = pair.compare(&Rules::new()).suggested(0).unwrap();
     assert_eq!([suggested.certain.at_least, suggested.likely.at_least], [Action::Update; 2]);
     pair.suggestions_keep_their_promise(&Rules::new());
+}
+
+#[test]
+fn an_optional_key_that_state_has_is_at_most_as_changed_as_an_input() {
+    let options = Options { old_is: Some(OldIs::State), ..Options::default() };
+    let pair = Pair { old: serde_json::json!({ "a": 1 }), new: serde_json::json!({}), options };
+    let optional = Rules::from_iter([("a".to_owned(), serde_json::json!(["optional"]))]);
+
+    let action = |rules| pair.compare(rules).report().resources[0].verdict.action;
+    let none = Rules::new();
+    assert_eq!([action(&none), action(&optional)], [Action::NoOp, Action::Update]);
+    pair.settling_never_strengthens(&none, &optional);
 }
 
 proptest! {

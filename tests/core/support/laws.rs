@@ -3,7 +3,7 @@
 use json_diff::kinds::Severity;
 use json_diff::pulumi_value::signature;
 use serde_json::{Map, Value, json};
-use whyreplace::schema::{Action, Certainty, Grade, Options, Outcome, UnlistedKind};
+use whyreplace::schema::{Action, Certainty, Grade, OldIs, Options, Outcome, UnlistedKind};
 use whyreplace::{Comparison, ExtraInputs};
 
 use super::accept::accept;
@@ -41,10 +41,20 @@ impl Pair {
         if whyreplace::check_rules(written(&all)).iter().any(|said| said.severity == Severity::Error) {
             return;
         }
-        let [fewer, more] = [costs, &all].map(|rules| self.compare(rules));
+        let [fewer, more] = [self.baseline_for(&all).compare(costs), self.compare(&all)];
         self.assert_weakened(verdict(&more), verdict(&fewer), &all);
         let [fewer, more] = [fewer, more].map(|comparison| both(&comparison.report().resources[0].plain));
         self.assert_weakened(more, fewer, &all);
+    }
+
+    /// The comparison that rules must not strengthen. `optional` declares a key to be an input, so its omission counts even
+    /// against state. The result is then bounded by that against inputs, where every omission counts.
+    fn baseline_for(&self, rules: &Rules) -> Pair {
+        let mut baseline = self.clone();
+        if self.options.old_is == Some(OldIs::State) && has(rules, "\"optional") {
+            baseline.options.old_is = Some(OldIs::Inputs);
+        }
+        baseline
     }
 
     /// A masked value may be equal, until keyed matching pairs it with another element.
