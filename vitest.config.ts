@@ -35,10 +35,11 @@ export default defineConfig({
     tags: [
       { name: "slow", description: "Large or exhaustive. `npm test` leaves it to `npm run test:release`." },
       {
-        name: "thorough",
-        description: "A file of browser tests, of which `npm test` runs only those tagged `feature`.",
+        name: "browser",
+        description:
+          "A file of browser tests, of which `npm test` runs only those tagged `journey` or `smoke`.",
       },
-      { name: "feature", description: "The main test of a feature of the page." },
+      { name: "journey", description: "The one browser test of a main journey that `npm test` runs." },
       { name: "smoke", description: "`npm run test:release` repeats it on the release build." },
     ],
     // `npm run test:quick` skips packing if no selected test needs it.

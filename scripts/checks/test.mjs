@@ -16,11 +16,12 @@ const RELEASE = "--release";
 const isRelease = process.argv.includes(RELEASE);
 
 /** The tests that `npm test` leaves to the release build, by the tags in vitest.config.ts. */
-const DEFERRED_TESTS = "slow || (thorough && !feature)";
+const DEFERRED_TESTS = "slow || (browser && !journey && !smoke)";
 
 /** Whether the other command runs a test instead of this one. It mirrors the tag filters, because Vitest reports filtered tests as skipped. */
 function runsElsewhere({ tags }) {
-  const isDeferred = tags.includes("slow") || (tags.includes("thorough") && !tags.includes("feature"));
+  const isEssential = tags.includes("journey") || tags.includes("smoke");
+  const isDeferred = tags.includes("slow") || (tags.includes("browser") && !isEssential);
   return isRelease ? !isDeferred && !tags.includes("smoke") : isDeferred;
 }
 

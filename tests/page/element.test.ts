@@ -1,5 +1,5 @@
 // `whyreplace/element` from the packed package, in host pages.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -32,7 +32,7 @@ const REAL = slotted({ ...TOPIC, new: { partitions: 6, policy: "compact" } }, 't
 test.each([
   ["an editor", SPURIOUS, "#new-field"],
   ["the search box", slotted({ plan: terraformPlan() }), "#search"],
-])("typing in %s triggers no shortcut of the host", { tags: "feature" }, async (_name, body, selector) => {
+])("typing in %s triggers no shortcut of the host", async (_name, body, selector) => {
   const script = `window.keys = [];
     for (const type of ["keydown", "keypress", "keyup"]) addEventListener(type, ({ key }) => keys.push(key));`;
   const { page } = await hosts.show({ body, script });
@@ -59,7 +59,7 @@ test("going to a row leaves the host's URL alone", async () => {
 });
 
 describe("inputs", () => {
-  test("documents in slots, settings in attributes", { tags: "feature" }, () =>
+  test("documents in slots, settings in attributes", { tags: "journey" }, () =>
     within({ body: SPURIOUS }, async (host) => {
       await host.title().waitFor();
       expect(await host.title().innerText()).toBe(HEADLINE);
@@ -135,16 +135,15 @@ describe("inputs", () => {
       await expect.poll(() => host.title().innerText()).toBe("The documents are identical");
     }));
 
-  test("a plan emits its summary", { tags: "feature" }, () =>
+  test("a plan emits its summary", () =>
     within({ body: slotted({ plan: terraformPlan() }) }, async (host) => {
       await host.title().waitFor();
       const [told] = await host.told<{ format: string; summary: Summary }>();
       expect(told?.format).toBe("terraform-plan");
       expect(told?.summary.happens.replace).toBe(4);
-    }),
-  );
+    }));
 
-  test("readonly shows the result and accepts no input", { tags: "feature" }, () =>
+  test("readonly shows the result and accepts no input", () =>
     within(
       { body: `<input id="own">${SPURIOUS.replace("<why-replace", "<why-replace readonly")}` },
       async (host) => {
@@ -162,8 +161,7 @@ describe("inputs", () => {
         await host.set({ old: '{"a": }' });
         await expect.poll(() => element.locator(".notes").innerText()).toMatch(/line 1/i);
       },
-    ),
-  );
+    ));
 });
 
 describe("isolation from the host page", () => {
@@ -174,7 +172,7 @@ describe("isolation from the host page", () => {
       return (window as unknown as { prevented?: boolean }).prevented;
     });
 
-  test("ignores keys and pastes until it is focused, and while another element is", { tags: "feature" }, () =>
+  test("ignores keys and pastes until it is focused, and while another element is", () =>
     within({ body: `<input id="own"><p>text</p>${SPURIOUS}`, script: keys }, async (host) => {
       await host.title().waitFor();
       await host.page.keyboard.press("?");
@@ -188,8 +186,7 @@ describe("isolation from the host page", () => {
       await host.page.locator("#own").evaluate((own) => own.blur());
       await host.page.keyboard.press("j");
       expect([await prevented(host), await host.paste('{"a": 1}')]).toEqual([true, true]);
-    }),
-  );
+    }));
 
   test("with two elements, keys, pastes and choices go to the last focused one", () =>
     within({ body: SPURIOUS + REAL }, async (host) => {
@@ -212,30 +209,26 @@ describe("isolation from the host page", () => {
       expect(await verdict(0)).toEqual(first);
     }));
 
-  test(
-    "a compact one can be reset once it is edited, and never holds up leaving the page",
-    { tags: "feature" },
-    () =>
-      within({ body: slotted(TOPIC, 'type="topic" compact') }, async (host) => {
-        const reset = host.page.getByRole("button", { name: "Reset" });
-        const field = host.page.locator("#new-field");
-        const original = await editorText(field);
-        expect(await reset.count()).toBe(0);
-        await host.page.getByRole("combobox", { name: "Mutability: policy" }).selectOption("");
-        await reset.waitFor();
-        await field.press("ControlOrMeta+a");
-        await host.page.keyboard.insertText('{"partitions": 7}');
-        expect(
-          await host.page.evaluate(() => dispatchEvent(new Event("beforeunload", { cancelable: true }))),
-        ).toBe(true);
-        await expect.poll(() => host.title().innerText()).not.toBe(HEADLINE);
-        await reset.click();
-        await expect.poll(() => host.title().innerText()).toBe(HEADLINE);
-        expect([await editorText(field), await reset.count()]).toEqual([original, 0]);
-        await host.page.keyboard.press("ControlOrMeta+z");
-        await expect.poll(() => editorText(field)).toBe('{"partitions": 7}');
-      }),
-  );
+  test("a compact one can be reset once it is edited, and never holds up leaving the page", () =>
+    within({ body: slotted(TOPIC, 'type="topic" compact') }, async (host) => {
+      const reset = host.page.getByRole("button", { name: "Reset" });
+      const field = host.page.locator("#new-field");
+      const original = await editorText(field);
+      expect(await reset.count()).toBe(0);
+      await host.page.getByRole("combobox", { name: "Mutability: policy" }).selectOption("");
+      await reset.waitFor();
+      await field.press("ControlOrMeta+a");
+      await host.page.keyboard.insertText('{"partitions": 7}');
+      expect(
+        await host.page.evaluate(() => dispatchEvent(new Event("beforeunload", { cancelable: true }))),
+      ).toBe(true);
+      await expect.poll(() => host.title().innerText()).not.toBe(HEADLINE);
+      await reset.click();
+      await expect.poll(() => host.title().innerText()).toBe(HEADLINE);
+      expect([await editorText(field), await reset.count()]).toEqual([original, 0]);
+      await host.page.keyboard.press("ControlOrMeta+z");
+      await expect.poll(() => editorText(field)).toBe('{"partitions": 7}');
+    }));
 
   test("Reset keeps a setting that a script has changed since the edit", () =>
     within({ body: slotted(TOPIC, 'type="topic" compact') }, async (host) => {
@@ -288,7 +281,7 @@ describe("isolation from the host page", () => {
       expect(await host.element().locator(".drop").count()).toBe(0);
     }));
 
-  test("with lazy loading, loads nothing until it nears the viewport", { tags: "feature" }, () =>
+  test("with lazy loading, loads nothing until it nears the viewport", () =>
     within(
       {
         body: `<div id="above" style="height: 5000px"></div>${slotted(TOPIC, 'loading="lazy"')}`,
@@ -310,8 +303,7 @@ describe("isolation from the host page", () => {
           expect.stringMatching(/module-text\.js$/),
         ]);
       },
-    ),
-  );
+    ));
 
   test("requests the CloudFormation schemas only for input that needs them", () =>
     within({ body: slotted(TOPIC), policy: STRICT }, async (host) => {
@@ -415,7 +407,7 @@ describe("strict hosts", () => {
     host.faults.length = 0;
   });
 
-  test("a saved report needs no WebAssembly, worker or connection", { tags: "feature" }, async () => {
+  test("a saved report needs no WebAssembly, worker or connection", async () => {
     const whyreplace = await hosts.load();
     const report = whyreplace.compare(JSON.stringify(TOPIC.old), JSON.stringify(TOPIC.new), {
       type: "topic",
@@ -486,7 +478,7 @@ describe("the manifest", () => {
     expect(told.sort()).toEqual(names("attributes"));
   });
 
-  test("lists the actual parts and CSS properties", { tags: "feature" }, () =>
+  test("lists the actual parts and CSS properties", () =>
     within({ body: slotted({ plan: terraformPlan() }) }, async (host) => {
       await host.title().waitFor();
       await new Inspector(host.page).open();
@@ -516,8 +508,7 @@ describe("the manifest", () => {
           return { color, fontSize, borderRadius };
         });
       expect(look).toEqual({ color: "rgb(1, 2, 3)", fontSize: "20px", borderRadius: "0px" });
-    }),
-  );
+    }));
 
   test("and the example of the documentation works", () => {
     const [, example = ""] = /```html\n[\s\S]*?(<why-replace[\s\S]*?)```/.exec(documented) ?? [];

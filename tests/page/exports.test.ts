@@ -1,5 +1,5 @@
 // Exports from the page match their preview, are complete and keep their redactions.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { readFileSync } from "node:fs";
 
@@ -105,7 +105,7 @@ describe.each(["a pair", "a plan"] as const)("of %s", (what) => {
   });
 });
 
-test("the JSON report matches the package's", { tags: "feature" }, async () => {
+test("the JSON report matches the package's", async () => {
   await openPlan();
   await openTab("JSON report");
   const report = JSON.parse(await copy()) as { resources: { address: string; findings: object[] }[] };
@@ -117,7 +117,7 @@ test("the JSON report matches the package's", { tags: "feature" }, async () => {
 });
 
 describe("rules", () => {
-  test("of a pair include only suggestions that have evidence", { tags: "feature" }, async () => {
+  test("of a pair include only suggestions that have evidence", async () => {
     await shown.after(() => shown.example("case"));
     await openTab("Rules");
     await suggestions().uncheck();
@@ -204,7 +204,7 @@ test("unchanged values are not exported", async () => {
   }
 });
 
-test("revealed secrets are not exported", { tags: "feature" }, async () => {
+test("revealed secrets are not exported", async () => {
   await openPlan();
   await new Inspector(shown.page).open("store_bucket.logs");
   await shown.row("password").getByRole("button", { name: "Show" }).first().click();
@@ -219,7 +219,7 @@ test("revealed secrets are not exported", { tags: "feature" }, async () => {
 });
 
 describe("the m shortcut", () => {
-  test("copies the Markdown from any view, and confirms it", { tags: "feature" }, async () => {
+  test("copies the Markdown from any view, and confirms it", async () => {
     await shown.page.locator(".verdict").focus();
     await shown.page.keyboard.press("m");
     await expect.poll(done).toMatch(/^Copied: Markdown/);

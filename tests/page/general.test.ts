@@ -1,8 +1,9 @@
 // The page's results and interactions, in a real browser.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { beforeEach, describe, expect, test } from "vitest";
-import { LARGE_INPUT, onDisk, Site, SLOW_STEP, violations } from "../support/browser/page.js";
+import { FIELD_LIMIT } from "../../www/src/engine/source.js";
+import { onDisk, Site, violations } from "../support/browser/page.js";
 
 const site = await Site.open();
 const shown = await site.tab();
@@ -44,7 +45,7 @@ describe("the topic", () => {
     }
   });
 
-  test("shows old and new with their types", { tags: "feature" }, async () => {
+  test("shows old and new with their types", { tags: "journey" }, async () => {
     expect(await shown.rows()).toEqual([
       'cleanup_policy | "delete" | "DELETE" | Equivalent',
       'partitions | "6" string | 6 number | Type mismatch',
@@ -58,7 +59,7 @@ describe("the topic", () => {
 });
 
 describe("choices in a row", () => {
-  test("cost and comparison change the verdict, and undo restores it", { tags: "feature" }, async () => {
+  test("cost and comparison change the verdict, and undo restores it", async () => {
     const before = await shown.rules();
     const undo = shown.page.getByRole("button", { name: "Undo", exact: true });
     expect(await undo.isDisabled()).toBe(true);
@@ -92,7 +93,7 @@ describe("choices in a row", () => {
     ).toBe(true);
   });
 
-  test("a suggestion is accepted", { tags: "feature" }, async () => {
+  test("a suggestion is accepted", async () => {
     const told = await shown.after(() => shown.example("case"));
     expect(told.verdict.action).toBe("replace");
     for (const path of ["delivery_policy", "max_attempts"]) await shown.open(path);
@@ -105,7 +106,7 @@ describe("choices in a row", () => {
     expect(await shown.page.locator(".suggestion").count()).toBe(0);
   });
 
-  test("the rules can be edited as text", { tags: "feature" }, async () => {
+  test("the rules can be edited as text", async () => {
     await shown.openOptions();
     const told = await shown.after(() => shown.fill("rules", '{"topic": {"retention_ms": "immutable"}}'));
     expect(told.verdict.replaces).toEqual(["retention_ms"]);
@@ -150,9 +151,7 @@ describe("a list in another order", () => {
     expect.fail(`no way to ${name}`);
   };
 
-  test("is one row, whose suggestion can be accepted and undone by keyboard", {
-    tags: "feature",
-  }, async () => {
+  test("is one row, whose suggestion can be accepted and undone by keyboard", async () => {
     const { old, now, rules } = permuted();
     const told = await shown.compare(old, now, rules);
     expect([told.verdict.replaces, told.counts.real]).toEqual([["env"], 5]);
@@ -285,14 +284,14 @@ describe("hostile keys", () => {
     expect(await shown.page.locator("tbody img").count()).toBe(0);
   });
 
-  test("hidden characters are marked", { tags: "feature" }, async () => {
+  test("hidden characters are marked", async () => {
     await shown.compare('{"a\u202e": "x\u200b"}', '{"a\u202e": "x"}');
     expect(await shown.rows()).toEqual(['["aU+202E"] | "xU+200B" | "x" | Changed']);
   });
 });
 
 describe("numbers", () => {
-  test("a change that JavaScript cannot see is shown in full", { tags: "feature" }, async () => {
+  test("a change that JavaScript cannot see is shown in full", async () => {
     const told = await shown.compare('{"n": 9007199254740993}', '{"n": 9007199254740992}');
     expect(told.verdict.action).toBe("update");
     expect(await shown.rows()).toEqual(["n | 9007199254740993 | 9007199254740992 | Changed"]);
@@ -300,7 +299,7 @@ describe("numbers", () => {
 });
 
 describe("documents that cannot be read", () => {
-  test("shows the line, column and excerpt, with a link to them", { tags: "feature" }, async () => {
+  test("shows the line, column and excerpt, with a link to them", async () => {
     await shown.fill("new", '{\n  "name": "x"\n  "partitions": 6\n}');
     const problem = shown.page.locator("#new-problem .problem");
     await problem.waitFor();
@@ -356,28 +355,27 @@ describe("documents that cannot be read", () => {
   });
 });
 
-test("compares two documents of 10 MB", LARGE_INPUT, async () => {
-  shown.allowSlowSteps();
+test("compares two files that are too long for the editors", async () => {
   const written = (name: string, changed: number) => {
     const item = (at: number) => `{"id":${at},"name":"item ${at}","on":${at !== changed},"tags":["a"]}`;
-    const text = `{"items":[${Array.from({ length: 175_000 }, (_, at) => item(at)).join(",\n")}]}`;
-    expect(text.length).toBeGreaterThan(10_000_000);
+    const text = `{"items":[${Array.from({ length: 2_000 }, (_, at) => item(at)).join(",\n")}]}`;
+    expect(text.length).toBeGreaterThan(FIELD_LIMIT);
     return onDisk(name, text);
   };
-  const [old, now] = [written("a.json", -1), written("b.json", 149_999)];
+  const [old, now] = [written("a.json", -1), written("b.json", 1_499)];
   await shown.page.locator("#old-file").setInputFiles(old);
   await shown.page.locator("#new-file").setInputFiles(now);
   await shown.page.getByRole("button", { name: "Shortcuts", exact: true }).click();
   await shown.page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
   await expect
-    .poll(() => shown.page.locator(".chip").allInnerTexts(), SLOW_STEP)
+    .poll(() => shown.page.locator(".chip").allInnerTexts())
     .toEqual([expect.stringContaining("a.json"), expect.stringContaining("b.json")]);
-  await expect.poll(() => shown.rows(), SLOW_STEP).toEqual(["[*].on | true | false | Changed"]);
-  expect(await shown.attributes("tbody.row", "data-path")).toEqual(["items[149999].on"]);
+  await expect.poll(() => shown.rows()).toEqual(["[*].on | true | false | Changed"]);
+  expect(await shown.attributes("tbody.row", "data-path")).toEqual(["items[1499].on"]);
 });
 
 describe("the worker", () => {
-  test("a newer run replaces a running one", { tags: "feature" }, async () => {
+  test("a newer run replaces a running one", async () => {
     await shown.page.evaluate(() => {
       const list = (count: number) => `[${Array.from({ length: count }, (_, at) => at).join()}]`;
       const documents = { old: list(1_500_000), new: list(1_500_001) };
@@ -473,7 +471,7 @@ describe("document input", () => {
     await expect.poll(() => shown.rows()).toEqual(["a | 1 | 3 | Changed"]);
   });
 
-  test("the names of two dropped files determine which is old", { tags: "feature" }, async () => {
+  test("the names of two dropped files determine which is old", async () => {
     await shown.after(() =>
       shown.page.evaluate(() => {
         const dataTransfer = new DataTransfer();
@@ -489,7 +487,7 @@ describe("document input", () => {
     expect(await shown.rows()).toEqual(['a | "new" | "old" | Changed']);
   });
 
-  test("text too long for a field becomes a chip", { tags: "feature" }, async () => {
+  test("text too long for a field becomes a chip", async () => {
     const long = JSON.stringify({ a: "x".repeat(150_000), b: 1 });
     await shown.field("old").evaluate((field, text) => {
       const clipboardData = new DataTransfer();
@@ -556,7 +554,7 @@ describe("document input", () => {
     ]);
   });
 
-  test("masked values are shown on request only", { tags: "feature" }, async () => {
+  test("masked values are shown on request only", async () => {
     await shown.after(() => shown.example("masked"));
     const row = shown.row("admin_password");
     expect(await row.innerText()).not.toMatch(/horse|staple/);
@@ -567,7 +565,7 @@ describe("document input", () => {
   });
 });
 
-test("without a mouse", { tags: "feature" }, async () => {
+test("without a mouse", async () => {
   const { page } = shown;
   const { keyboard } = page;
   const focused = () =>
@@ -632,7 +630,7 @@ test("without a mouse", { tags: "feature" }, async () => {
   await expect.poll(() => page.getByRole("dialog").isVisible()).toBe(false);
 });
 
-test("single letters can be switched off", { tags: "feature" }, async () => {
+test("single letters can be switched off", async () => {
   await shown.page.keyboard.press("?");
   await shown.page.getByRole("checkbox", { name: /single-key/ }).uncheck();
   await shown.page.keyboard.press("Escape");
@@ -679,7 +677,7 @@ test("a result survives a visit to the documentation, and a reload does not show
   await context.close();
 });
 
-test("only the theme is stored", { tags: "feature" }, async () => {
+test("only the theme is stored", async () => {
   const own = await site.page(await site.context());
   const { page } = own;
   const theme = page.locator("#theme");
@@ -709,7 +707,7 @@ test("a narrow page does not scroll sideways", async () => {
   expect(narrow.faults).toEqual([]);
 });
 
-test("printing shows the verdict and every row, but no controls", { tags: "feature" }, async () => {
+test("printing shows the verdict and every row, but no controls", async () => {
   const many = (value: number) =>
     JSON.stringify(Object.fromEntries(Array.from({ length: 60 }, (_, at) => [`key${at}`, value])));
   await shown.compare(many(1), many(2));

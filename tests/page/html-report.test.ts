@@ -1,4 +1,5 @@
 // The output of `--html` opened from a file, and that of `--json` opened in the page.
+/** @module-tag browser */
 
 import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";

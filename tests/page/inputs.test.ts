@@ -1,5 +1,5 @@
 // The formats, encodings and file combinations that the page accepts.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
@@ -45,7 +45,7 @@ async function pasteBoth(old: string, now: string) {
 }
 
 describe("pasted text", () => {
-  test("Terraform plan output gives a plan report", { tags: "feature" }, async () => {
+  test("Terraform plan output gives a plan report", async () => {
     await shown.paste(PLAN_TEXT);
     await expect.poll(actions).toEqual(["replace", "update"]);
     expect([await format(), await notes()]).toEqual(["terraform-text", ["plan-text"]]);
@@ -89,7 +89,7 @@ describe("pasted text", () => {
     expect(await shown.text("old")).toBe("ports: [80]");
   });
 
-  test("two CloudFormation templates give a plan report without a request", { tags: "feature" }, async () => {
+  test("two CloudFormation templates give a plan report without a request", async () => {
     site.requests.length = 0;
     await pasteBoth(example("template-old.yaml"), example("template-new.yaml"));
     await expect.poll(actions).toEqual(["replace"]);
@@ -109,9 +109,7 @@ describe("files", () => {
     return JSON.stringify({ version: 4, terraform_version: "1.11.4", serial: size, lineage: "x", resources });
   };
 
-  test("two state files are compared by address, with sensitive values redacted", {
-    tags: "feature",
-  }, async () => {
+  test("two state files are compared by address, with sensitive values redacted", async () => {
     await openFiles({ "terraform.tfstate.backup": state(1, "correct horse") });
     await page.getByText("Waiting for New.").waitFor();
     await openFiles({ "terraform.tfstate": state(2, "battery staple") });
@@ -121,7 +119,7 @@ describe("files", () => {
     expect(await page.locator(".plan").innerHTML()).not.toMatch(/horse|staple/);
   });
 
-  test("three plans are one report, which can be shared in redacted form", { tags: "feature" }, async () => {
+  test("three plans are one report, which can be shared in redacted form", async () => {
     await openFiles({
       "dev.json": alikePlan(0),
       "prod.txt": PLAN_TEXT,
@@ -175,7 +173,7 @@ describe("files", () => {
     expect(await format()).toBe("terraform-text");
   });
 
-  test("the size limit applies after decompression", { tags: "feature" }, async () => {
+  test("the size limit applies after decompression", async () => {
     const file = new File([gzipSync(" ".repeat(2 ** 20 + 1))], "big.gz");
     await expect(readSource(file, 2 ** 20)).rejects.toThrow(/big\.gz.*1 MiB/);
   });

@@ -1,5 +1,5 @@
 // State from one document, resource or run does not leak into the next.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { beforeEach, expect, test } from "vitest";
 import { init, review } from "whyreplace";
@@ -75,7 +75,7 @@ test("undo restores a removed rule only in its original place", async () => {
   await expect.poll(status).toBe("This row has no rule or suggestion.");
 });
 
-test("revealed values are redacted as soon as the rules become invalid", { tags: "feature" }, async () => {
+test("revealed values are redacted as soon as the rules become invalid", async () => {
   await shown.compare('{"password": "correct horse"}', '{"password": "battery staple"}');
   await shown.page.getByRole("button", { name: "Show the values of password" }).first().click();
   await expect.poll(() => shown.row("password").innerText()).toContain("correct horse");

@@ -1,6 +1,5 @@
 // The single-file pages: from disk without a server, and in a sandboxed frame.
-/** @module-tag smoke */
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -24,7 +23,7 @@ afterAll(async () => {
 });
 
 test("the single-file page compares a pair and a plan from disk, without requests", {
-  tags: "feature",
+  tags: "smoke",
 }, async () => {
   const { page } = await site.tab();
   await page.context().setOffline(true);
@@ -80,7 +79,7 @@ describe("the frame", () => {
       message,
     );
 
-  test("shows the parent's documents, and posts the verdict to it", { tags: "feature" }, async () => {
+  test("shows the parent's documents, and posts the verdict to it", { tags: "smoke" }, async () => {
     const page = await framed();
     const title = page.frameLocator("iframe").locator(".plan-summary .totals, .verdict h2").first();
     const inputs = { old: '{"a": "1"}', new: '{"a": 1}', rules: '{"t": {"a": "integer"}}', type: "t" };

@@ -1,5 +1,5 @@
 // The result for two documents: the verdict, the controls in each row, and the fix.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { readFileSync } from "node:fs";
 import { beforeEach, describe, expect, test } from "vitest";
@@ -61,7 +61,7 @@ describe("the core job", () => {
     await context.close();
   });
 
-  test("two pastes and an answer lead to a diff() in Python", { tags: "feature" }, async () => {
+  test("two pastes and an answer lead to a diff() in Python", async () => {
     await pastePair(OLD, NEW);
     await shown.after(() => treatAsEqual("cleanup_policy").click());
     await button("Generate diff()").click();
@@ -90,7 +90,7 @@ describe("the resource type", () => {
   const field = () => shown.page.getByRole("combobox", { name: "Resource type" });
   const outcomes = () => texts(".verdict h2");
 
-  test("an aws_db_instance pair reaches REPLACE by choosing its type", { tags: "feature" }, async () => {
+  test("an aws_db_instance pair reaches REPLACE by choosing its type", async () => {
     await shown.compare(...DATABASE);
     expect(await outcomes()).toEqual(["Update or replacement"]);
     await shown.after(() => field().fill("aws db_inst"));
@@ -150,9 +150,7 @@ describe("the editors", () => {
   ] as const;
   const focusedRow = () => texts("tr:focus .path");
 
-  test("mark the lines of each difference in the color of its effect, despite CRLF", {
-    tags: "feature",
-  }, async () => {
+  test("mark the lines of each difference in the color of its effect, despite CRLF", async () => {
     await shown.compare(...PAIR);
     await expect
       .poll(() => shown.marks("old"))
@@ -181,7 +179,7 @@ describe("the editors", () => {
     await expect.poll(() => shown.marks("old")).toEqual(['open: port: "80" # web']);
   });
 
-  test("link a row to its lines, and a line to its row", { tags: "feature" }, async () => {
+  test("link a row to its lines, and a line to its row", async () => {
     await shown.compare(...PAIR);
     await shown.row("size").locator("tr").focus();
     await expect.poll(() => shown.marks("old", ".linked")).toEqual(['open: "size": 1,']);
@@ -194,9 +192,7 @@ describe("the editors", () => {
     await expect.poll(focusedRow).toEqual(["gone"]);
   });
 
-  test("mark the values in minified JSON, and format it without changing a number", {
-    tags: "feature",
-  }, async () => {
+  test("mark the values in minified JSON, and format it without changing a number", async () => {
     const side = (n: string) =>
       `{"id":9007199254740993,"f":1.50,"s":"a, {b}: \\"c\\"","e":{},"pad":"${"x".repeat(40)}","n":${n}}`;
     await shown.compare(side('"6"'), side("6"));
@@ -214,9 +210,7 @@ describe("the editors", () => {
 });
 
 describe("the layout", () => {
-  test("on a phone, the editors and the verdict start on the first screen, and the table follows", {
-    tags: "feature",
-  }, async () => {
+  test("on a phone, the editors and the verdict start on the first screen, and the table follows", async () => {
     const context = await site.context({ viewport: { width: 390, height: 664 } });
     const phone = await site.page(context);
     await phone.field("new").waitFor();
@@ -341,9 +335,7 @@ describe("a list row", () => {
 });
 
 describe("the Mutability select", () => {
-  test("switches between update and replace from the keyboard, and can be undone", {
-    tags: "feature",
-  }, async () => {
+  test("switches between update and replace from the keyboard, and can be undone", async () => {
     await shown.compare('{"n": "6"}', '{"n": 6}');
     const state = async () => [
       (await shown.mutability("n").inputValue()) === "immutable",
@@ -380,9 +372,7 @@ describe("the Mutability select", () => {
 });
 
 describe("Treat as equal", () => {
-  test("adds the rule for one key, keeps the focus in its row, and can be undone", {
-    tags: "feature",
-  }, async () => {
+  test("adds the rule for one key, keeps the focus in its row, and can be undone", async () => {
     await shown.compare('{"p": "delete", "q": "on"}', '{"p": "DELETE", "q": "ON"}');
     await shown.after(() => treatAsEqual("p").press("Enter"));
     expect(await rules()).toEqual({ "*": { p: "case-insensitive" } });
@@ -421,7 +411,7 @@ describe("keys that only Old has", () => {
   const listed = () => shown.attributes("[data-open-key]", "data-open-key");
   const checkbox = (key: string) => shown.page.locator(`[data-open-key="${key}"] input`);
 
-  test("get one question, whose answer also covers nested keys", { tags: "feature" }, async () => {
+  test("get one question, whose answer also covers nested keys", async () => {
     await compare('{"id": "x", "a": [{"b": 1, "c": {}}], "n": 1}', '{"a": [{"b": 1}], "n": 2}');
     expect([await texts(".path"), await listed(), await pressed()]).toEqual([["n"], ["id", "a[*].c"], []]);
     expect(await violations(shown)).toEqual([]);
@@ -493,7 +483,7 @@ describe("keys that only Old has", () => {
 describe("advanced options", () => {
   const field = (name: string) => shown.page.getByRole("textbox", { name });
 
-  test("are collapsed, affect the verdict, and are included in links", { tags: "feature" }, async () => {
+  test("are collapsed, affect the verdict, and are included in links", async () => {
     await shown.compare('{"a": 1, "b": 1}', '{"a": 2, "b": 2}');
     expect(await field("Live state").isVisible()).toBe(false);
     await shown.openOptions();

@@ -1,5 +1,5 @@
 // Pastes: their destination, and the input that they replace.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { beforeEach, describe, expect, test } from "vitest";
 import { Site, violations } from "../support/browser/page.js";
@@ -62,7 +62,7 @@ describe("an event on the placeholder of an empty editor", () => {
 });
 
 describe("a paste into a field with the untouched example", () => {
-  test("replaces all of it, and can be undone", { tags: "feature" }, async () => {
+  test("replaces all of it, and can be undone", async () => {
     const example = await texts();
     await clickInto("old");
     await shown.paste("a: 1");
@@ -98,7 +98,7 @@ describe("a paste into a field with the user's text", () => {
     await expect.poll(texts).toEqual([OWN, OWN]);
   });
 
-  test("is inserted if it fits there", { tags: "feature" }, async () => {
+  test("is inserted if it fits there", async () => {
     await clickInto("new");
     await shown.paste('\n  "b": 2,');
     await expect.poll(texts).toEqual([OWN, '{\n  "b": 2,\n  "a": 1\n}']);
@@ -273,7 +273,7 @@ describe("the resource type", () => {
     expect(await type()).toBe("aws_db_instance");
   });
 
-  test("with a typo gets a suggestion, in the list and after it closes", { tags: "feature" }, async () => {
+  test("with a typo gets a suggestion, in the list and after it closes", async () => {
     await shown.page.locator("#type").fill("aws_db_instnace");
     const options = shown.page.getByRole("listbox", { name: "Did you mean" }).getByRole("option");
     expect(await options.first().innerText()).toBe("aws_db_instance");
@@ -311,7 +311,7 @@ describe("the focus moves to the result", () => {
   });
 });
 
-test("one document fills both sides, whose inferred type can be dismissed", { tags: "feature" }, async () => {
+test("one document fills both sides, whose inferred type can be dismissed", async () => {
   const before = { function_name: "a", role: "r", timeout: 5 };
   const verdict = () => shown.title();
   await shown.set({ infersType: true });

@@ -1,5 +1,5 @@
 // The card of a cause: its heading, fix, graph and folded rows.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { describe, expect, test } from "vitest";
 import { oneLine, sharedInspector } from "../support/browser/inspector.js";
@@ -11,7 +11,7 @@ import { planOf, updated } from "../support/plans.js";
 const { shown, page, inspector } = await sharedInspector();
 
 describe("a card", () => {
-  test("has the rows of an edit, with the unusual value first", { tags: "feature" }, async () => {
+  test("has the rows of an edit, with the unusual value first", async () => {
     const cidr = (index: number) => (index === 3 ? "172.16.0.0/12" : `10.1.${index}.0/24`);
     const rules = [0, 1, 2, 3, 4].map((index) =>
       updated(`rule.r${index}`, '{"cidr": "x"}', `{"cidr": "${cidr(index)}"}`),
@@ -29,7 +29,7 @@ describe("a card", () => {
     ]);
   });
 
-  test("has fixes that are copied verbatim", { tags: "feature" }, async () => {
+  test("has fixes that are copied verbatim", async () => {
     await inspector.show();
     const step = page.locator(".plan-card .snippet").first();
     const code = 'resource "store_topic" "orders" {\n  partitions = "6"\n}';
@@ -58,9 +58,7 @@ describe("a cascade", () => {
   });
   const nodes = page.locator(".cascade .node");
 
-  test("is a graph from left to right, in which data loss is marked and names are text", {
-    tags: "feature",
-  }, async () => {
+  test("is a graph from left to right, in which data loss is marked and names are text", async () => {
     await inspector.showRow(plan, "t.a");
     expect(await nodes.allInnerTexts()).toEqual([
       "-/+ t.a",
@@ -133,7 +131,7 @@ describe("a fold", () => {
     expect(await inspector.addresses()).toHaveLength(rows + 1);
   });
 
-  test("has members that can be found, opened and closed", { tags: "feature" }, async () => {
+  test("has members that can be found, opened and closed", async () => {
     await inspector.show(alikePlan(200));
     await inspector.search("store_host.n42");
     await expect.poll(inspector.addresses).toEqual(["store_host.n42"]);

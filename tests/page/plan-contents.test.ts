@@ -1,5 +1,5 @@
 // A long plan on the page: its contents, the tables of similar creations, and the search above them.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { expect, test } from "vitest";
 import { oneLine, PHONE, sharedInspector } from "../support/browser/inspector.js";
@@ -27,7 +27,7 @@ const gapBelowBar = () =>
     return (focused?.getBoundingClientRect().top ?? -1) - bar.getBoundingClientRect().bottom;
   });
 
-test("contents lead to a table that has every address", { tags: "feature" }, async () => {
+test("contents lead to a table that has every address", async () => {
   await inspector.show(longPlan());
   const text = oneLine(await page.locator("#list").innerText());
   expect(LONG_CREATIONS.filter(({ address }) => !text.includes(address))).toEqual([]);
@@ -39,9 +39,7 @@ test("contents lead to a table that has every address", { tags: "feature" }, asy
   expect(await gapBelowBar()).toBeGreaterThanOrEqual(0);
 });
 
-test("a search highlights its words, and no table or highlight has a secret", {
-  tags: "feature",
-}, async () => {
+test("a search highlights its words, and no table or highlight has a secret", async () => {
   await inspector.show(longPlan());
   expect(await page.locator("#list").innerHTML()).not.toContain("horse");
 

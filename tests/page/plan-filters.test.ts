@@ -1,5 +1,5 @@
 // Filters and search, which only hide the rows of a plan.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { describe, expect, test } from "vitest";
 import { sharedInspector } from "../support/browser/inspector.js";
@@ -10,7 +10,7 @@ import { planOf, replaced, updated } from "../support/plans.js";
 const { page, inspector } = await sharedInspector();
 
 describe("filters", () => {
-  test("have counts, and show unchanged resources only on request", { tags: "feature" }, async () => {
+  test("have counts, and show unchanged resources only on request", async () => {
     await inspector.show();
     expect(await inspector.filters()).toEqual([
       "All 8",
@@ -53,7 +53,7 @@ describe("filters", () => {
 });
 
 describe("search", () => {
-  test("finds addresses, attributes and unmasked values", { tags: "feature" }, async () => {
+  test("finds addresses, attributes and unmasked values", async () => {
     await inspector.show();
 
     for (const [query, expected] of [

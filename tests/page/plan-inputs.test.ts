@@ -1,5 +1,5 @@
 // Loading a plan into the page, and replacing it with another.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
@@ -11,7 +11,7 @@ import { planOf, REPLACE } from "../support/plans.js";
 const { site, shown, page, inspector } = await sharedInspector();
 
 describe("a plan is loaded", () => {
-  test("from a paste anywhere, and leads with its destructive changes", { tags: "feature" }, async () => {
+  test("from a paste anywhere, and leads with its destructive changes", { tags: "journey" }, async () => {
     await inspector.show();
 
     expect(await inspector.totals()).toBe(TOTALS);
@@ -36,9 +36,7 @@ describe("a plan is loaded", () => {
     expect(await shown.text("new")).toBe("");
   });
 
-  test("from a file, whose name is shown until another document replaces it", {
-    tags: "feature",
-  }, async () => {
+  test("from a file, whose name is shown until another document replaces it", async () => {
     const file = (name: string, text: string) => ({ name, mimeType: "text/json", buffer: Buffer.from(text) });
     await page.locator("#new-file").setInputFiles(file("plan.json", terraformPlan()));
     await page.locator("#list").waitFor();
@@ -102,7 +100,7 @@ test("repeated errors are one counted entry, which lists each position", async (
 });
 
 describe("the text of cdk diff", () => {
-  test("is a plan whose cascade names constructs", { tags: "feature" }, async () => {
+  test("is a plan whose cascade names constructs", async () => {
     await inspector.paste(readFileSync("tests/corpus/cdk-diff/cascade.txt", "utf8"));
     await expect.poll(inspector.addresses).toEqual(expect.arrayContaining(["Queue", "Mapping", "Inline"]));
     expect(await shown.attributes(".format", "data-format")).toEqual(["cdk-diff"]);
@@ -191,7 +189,7 @@ describe("a plan that changes no resource", () => {
   });
 });
 
-test("a new plan leads with its comparison to the previous one", { tags: "feature" }, async () => {
+test("a new plan leads with its comparison to the previous one", async () => {
   await inspector.showRow();
   await inspector.paste(
     terraformPlan()
@@ -208,7 +206,7 @@ test("a new plan leads with its comparison to the previous one", { tags: "featur
 });
 
 describe("several inputs in a row", () => {
-  test("keep no filter, search, open row or revealed value", { tags: "feature" }, async () => {
+  test("keep no filter, search, open row or revealed value", async () => {
     const row = await inspector.showRow(terraformPlan(), "store_bucket.logs");
     await row.getByRole("button", { name: "Show the values" }).first().click();
     await row.getByText("horse").waitFor();
@@ -233,7 +231,7 @@ describe("several inputs in a row", () => {
   });
 });
 
-test("hostile addresses are text", { tags: "feature" }, async () => {
+test("hostile addresses are text", async () => {
   const hostile = "<img src=x onerror=alert(1)>\u202e";
   await inspector.showRow(terraformPlan().replaceAll("store_key.gone", JSON.stringify(hostile).slice(1, -1)));
   await inspector.filter("Destroy").check();

@@ -1,5 +1,5 @@
 // Reading a plan without a mouse.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { expect, test } from "vitest";
 import { sharedInspector } from "../support/browser/inspector.js";
@@ -27,7 +27,7 @@ test("Escape leaves the search, also if nothing matches", async () => {
   await expect.poll(focused).toBe("list");
 });
 
-test("keys lead through resources, differences and regions", { tags: "feature" }, async () => {
+test("keys lead through resources, differences and regions", async () => {
   await inspector.show();
   for (const [key, index] of [
     ["n", 0],

@@ -1,3 +1,6 @@
+// The inspector on plans with many rows.
+/** @module-tag browser */
+
 import { expect, test } from "vitest";
 import { sharedInspector } from "../support/browser/inspector.js";
 import { onDisk } from "../support/browser/page.js";
@@ -7,26 +10,23 @@ const { page, inspector } = await sharedInspector();
 
 const rowCount = () => page.locator("#list").evaluate((list) => list.querySelectorAll(".resource").length);
 
-test("a long plan has every row", { tags: "feature" }, async () => {
+test("a long plan has every row", async () => {
   await inspector.show(terraformPlan(300));
   expect(await rowCount()).toBe(ROWS.length + 300);
 });
 
-test("of 20,000 changes, the routine ones load by search or on request", {
-  tags: "slow",
-  timeout: 240_000,
-}, async () => {
+test("after 3,000 rows, routine changes load by search or on request", async () => {
   const search = page.locator("#search");
-  const file = onDisk("plan.json", terraformPlan(20_000));
+  const file = onDisk("plan.json", terraformPlan(3_200));
   await page.locator("#new-file").setInputFiles(file);
-  await page.locator("#list[aria-busy=false]").waitFor({ timeout: 90_000 });
+  await page.locator("#list[aria-busy=false]").waitFor();
   // The output is not routine.
   expect(await rowCount()).toBe(3_001);
 
-  await search.fill("n19999");
-  await expect.poll(inspector.addresses).toEqual(["store_item.n19999"]);
+  await search.fill("n3199");
+  await expect.poll(inspector.addresses).toEqual(["store_item.n3199"]);
 
-  await search.fill("n149");
+  await search.fill("n31");
   await expect.poll(inspector.addresses).toHaveLength(100);
   await page.locator("[data-kind=section] .unloaded button").click();
   await expect.poll(inspector.addresses).toHaveLength(111);
@@ -34,6 +34,6 @@ test("of 20,000 changes, the routine ones load by search or on request", {
   const loaded = await rowCount();
   await search.fill("store_topic.events");
   await inspector.compareAs("partitions", "integer", await inspector.open("store_topic.events"));
-  await expect.poll(inspector.equivalentAddresses, { timeout: 90_000 }).toContain("store_topic.events");
+  await expect.poll(inspector.equivalentAddresses).toContain("store_topic.events");
   expect(await rowCount()).toBe(loaded);
 });

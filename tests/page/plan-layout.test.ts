@@ -1,5 +1,5 @@
 // A plan on a phone, and its accessibility.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

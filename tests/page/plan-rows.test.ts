@@ -1,5 +1,5 @@
 // The content of a plan's open rows.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { describe, expect, test } from "vitest";
 import { oneLine, sharedInspector } from "../support/browser/inspector.js";
@@ -11,7 +11,7 @@ import { REPLACEMENT } from "../support/provider-log.js";
 const { shown, page, inspector } = await sharedInspector();
 
 describe("a resource", () => {
-  test("opens with its differences, unchanged values and plan details", { tags: "feature" }, async () => {
+  test("opens with its differences, unchanged values and plan details", async () => {
     const detail = await inspector.showRow();
     expect(await shown.rows()).toContain('partitions | "6" string | 6 number | Type mismatch');
     expect(await inspector.texts(".values :is(dt, dd)")).toEqual(["name", '"orders"']);
@@ -30,7 +30,7 @@ describe("a resource", () => {
     expect(await page.getByRole("searchbox").inputValue()).toBe("");
   });
 
-  test("that is created shows its values, and folds the defaults", { tags: "feature" }, async () => {
+  test("that is created shows its values, and folds the defaults", async () => {
     const after = '{"policy": "AdministratorAccess", "password": "correct horse", "tags": {}}';
     await inspector.showRow(planOf([{ address: "role.ci", actions: ["create"], after }]), "role.ci");
     expect(await inspector.texts(".line:visible")).toEqual([
@@ -44,7 +44,7 @@ describe("a resource", () => {
     expect(await violations(shown)).toEqual([]);
   });
 
-  test("that drifted is labeled as drift", { tags: "feature" }, async () => {
+  test("that drifted is labeled as drift", async () => {
     const plan = terraformPlan().replace('"after":{"name":"K"}', '"after":{"name":"other"}');
     await inspector.show(plan);
     await page.locator("[data-kind=drift] .unloaded button").click();
@@ -85,9 +85,7 @@ describe("a three-way plan", () => {
     (await shown.row(path).locator("td").allInnerTexts()).slice(0, 3).map(oneLine);
   const asked = (path: string) => shown.row(path).locator(".field-action").innerText();
 
-  test("shows the remote value with its type, and the action with its reason", {
-    tags: "feature",
-  }, async () => {
+  test("shows the remote value with its type, and the action with its reason", async () => {
     await inspector.showRow(databricksPlan(), "resources.jobs.etl");
     expect((await columns()).slice(0, 4)).toEqual(["Attribute", "Old", "New", "Live"]);
     await page.locator(".differences summary").click();
@@ -121,7 +119,7 @@ describe("a three-way plan", () => {
   });
 });
 
-test("a provider log is shown as a collapsible RPC trace", { tags: "feature" }, async () => {
+test("a provider log is shown as a collapsible RPC trace", async () => {
   await inspector.paste(REPLACEMENT);
   await inspector.open();
   const lines = page.locator(".trace li");

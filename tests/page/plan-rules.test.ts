@@ -1,5 +1,5 @@
 // Rules for a plan, and the rule controls of its open rows.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { describe, expect, test } from "vitest";
 import { sharedInspector } from "../support/browser/inspector.js";
@@ -12,9 +12,7 @@ const { shown, page, inspector } = await sharedInspector();
 const RULES = '{"store_topic": {"partitions": "integer"}}';
 
 describe("rules", () => {
-  test("never change planned actions; equivalent values are marked, and undo reverts it", {
-    tags: "feature",
-  }, async () => {
+  test("never change planned actions; equivalent values are marked, and undo reverts it", async () => {
     await inspector.showRow();
     const before = [await inspector.totals(), await inspector.filters()];
 
@@ -47,7 +45,7 @@ describe("rules", () => {
     expect((await inspector.addresses()).slice(0, 5)).toEqual(ROWS.slice(0, 5));
   });
 
-  test("are edited for the open row that has the control", { tags: "feature" }, async () => {
+  test("are edited for the open row that has the control", async () => {
     const rules = async () => JSON.parse(await shown.rules());
     await inspector.show(
       planOf([replaced("a.x", "port", '"80"', "80"), replaced("b.x", "port", '"81"', "81")]),

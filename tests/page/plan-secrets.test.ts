@@ -1,5 +1,5 @@
 // Secrets in a plan's open rows and in its search.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { expect, test } from "vitest";
 import { sharedInspector } from "../support/browser/inspector.js";
@@ -11,7 +11,7 @@ const { shown, page, inspector } = await sharedInspector();
 
 const markup = () => page.locator("#list").innerHTML();
 
-test("each row reveals only its own values, until it is closed", { tags: "feature" }, async () => {
+test("each row reveals only its own values, until it is closed", async () => {
   const user = (name: string) =>
     updated(`user.${name}`, `{"password": "old-${name}-horse"}`, `{"password": "new-${name}-horse"}`);
   const reveal = (address: string) =>

@@ -1,5 +1,5 @@
 // A plan's document has every change without a click, and no filter rewrites it.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
@@ -44,7 +44,7 @@ test.each([
   ["Pulumi", "www/src/examples/inputs/pulumi-preview.json"],
   ["CloudFormation", "tests/corpus/cloudformation/change-set.json"],
   ["CDK", "tests/corpus/cdk-diff/cascade.txt"],
-])("a %s cascade", { tags: "feature" }, async (_tool, file) => {
+])("a %s cascade", async (_tool, file) => {
   const plan = readFileSync(file, "utf8");
   expect(terminalValues(review(plan))).not.toEqual([]);
 

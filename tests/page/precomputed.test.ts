@@ -1,5 +1,5 @@
 // The first verdict comes from a precomputed report, and the worker takes over without losing input.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
@@ -48,7 +48,6 @@ describe("the page, before the module has loaded,", () => {
 
   test.each(["index.html", "docs/index.html", "docs/differences.html", "docs/old-and-new.html"])(
     "shows the same result as the worker: %s",
-    { tags: "feature" },
     async (file) => {
       const { page, release } = await open(site.url + file);
       const result = () => page.locator(".pair").first().ariaSnapshot();
@@ -59,7 +58,7 @@ describe("the page, before the module has loaded,", () => {
     },
   );
 
-  test("keeps two pasted documents in order", { tags: "feature" }, async () => {
+  test("keeps two pasted documents in order", async () => {
     const { shown, page, release } = await open();
     await shown.paste('{"shards": 1}');
     await shown.paste('{"shards": 2}');
@@ -124,7 +123,7 @@ describe("a playground", () => {
     return { host, page: host.page, actions };
   }
 
-  test("starts its worker on interaction, and reports its verdict once", { tags: "feature" }, async () => {
+  test("starts its worker on interaction, and reports its verdict once", async () => {
     const { page, actions } = await show({ ...PAIR, precomputed: REPORT });
     expect(await editorText(page.locator("#new-field"))).toBe(PAIR.new);
     expect(page.workers()).toEqual([]);
@@ -202,6 +201,6 @@ describe("a playground", () => {
   });
 });
 
-test("no type in the provider facts counts as custom", { tags: "feature" }, () => {
+test("no type in the provider facts counts as custom", () => {
   expect(resourceTypes(facts).filter((type) => isCustomType(type))).toEqual([]);
 });

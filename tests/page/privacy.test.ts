@@ -1,6 +1,5 @@
 // Nothing leaves the page: tried from inside it, and seen from outside, by its own host and by another.
-/** @module-tag smoke */
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { createHash } from "node:crypto";
 import { createServer, type Server } from "node:http";
@@ -147,7 +146,7 @@ test.each(PAGES)("%s sends nothing to its own host or another", async (file) => 
   await context.close();
 });
 
-test("the page requests only its own files, and none after loading", { tags: "feature" }, async () => {
+test("the page requests only its own files, and none after loading", { tags: "smoke" }, async () => {
   const context = await site.context();
   const asked: string[] = [];
   context.on("request", (request) => asked.push(request.url()));
@@ -185,7 +184,7 @@ test.each(PAGES)("the head of %s ends with the policy, and nothing loads after i
   expect(before).not.toMatch(/<script(?! type="module")/);
 });
 
-test("the files match the hashes that the page lists", { tags: "feature" }, async () => {
+test("the files match the hashes that the page lists", { tags: "smoke" }, async () => {
   const html = await (await fetch(site.url)).text();
   const said = [...html.matchAll(/<code>([0-9a-f]{64})<\/code> (\S+)/g)];
   const loaded = [...html.matchAll(/(?:src|href)="\.\/(assets\/[^"]+)"/g)].map(([, file]) => file);

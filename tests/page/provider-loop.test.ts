@@ -1,5 +1,5 @@
 // A provider author's loop: paste, classify every key, and copy a diff(). Settings stay with their resource.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { readFileSync } from "node:fs";
 import { beforeEach, expect, test } from "vitest";
@@ -44,7 +44,7 @@ async function exported(kind: string) {
   return text;
 }
 
-test("answers by keyboard alone give a complete diff()", { tags: "feature" }, async () => {
+test("answers by keyboard alone give a complete diff()", { tags: "journey" }, async () => {
   await pastePair(STATE, { ...INPUTS, retention_ms: 1000 });
   await expect.poll(answers).toEqual(Array(4).fill("Choose…"));
 
@@ -155,7 +155,7 @@ test("each tab keeps its own input", async () => {
   await page.locator(".plan-summary").waitFor();
 });
 
-test("an answer about one listener's port protects every listener", { tags: "feature" }, async () => {
+test("an answer about one listener's port protects every listener", async () => {
   const edge = (...ports: unknown[]) => ({
     listeners: ports.map((port, index) => ({ name: ["http", "https"][index], port })),
   });

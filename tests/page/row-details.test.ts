@@ -1,5 +1,5 @@
 // Expanded rows, and keys that are counted without a row.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { beforeEach, describe, expect, test } from "vitest";
 import { Site, violations } from "../support/browser/page.js";
@@ -50,7 +50,7 @@ describe("an expanded row shows the compared values", () => {
 });
 
 describe("a row expands", () => {
-  test("and collapses with the same key", { tags: "feature" }, async () => {
+  test("and collapses with the same key", async () => {
     await compare({ a: "1" }, { a: 1 });
     await shown.page.keyboard.press("j");
     await shown.page.keyboard.press("o");
@@ -88,7 +88,7 @@ describe("a row expands", () => {
     expect(await look("a")).toContain("… 200 more items");
   });
 
-  test("with no accessibility violations", { tags: "feature" }, async () => {
+  test("with no accessibility violations", async () => {
     await compare(
       { a: policy("Deny", 2), b: ["x", "y"], same: 1 },
       { a: policy("Allow"), b: ["y", "x"], same: 1 },
@@ -122,7 +122,7 @@ describe("keys without a row can be listed", () => {
     expect(await shown.page.locator("#unlisted-ignored").count()).toBe(0);
   });
 
-  test("by keyboard, five hundred at a time", { tags: "feature" }, async () => {
+  test("by keyboard, five hundred at a time", async () => {
     const many = Object.fromEntries(Array.from({ length: 1_200 }, (_, at) => [`key${at}`, at]));
     await compare({ ...many, a: 1 }, { ...many, a: 2 });
     await shown.page.keyboard.press("u");

@@ -1,5 +1,5 @@
 // Rule files of all kinds, brought into the rules of the page.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { readFileSync } from "node:fs";
 import { beforeEach, expect, test } from "vitest";
@@ -43,9 +43,7 @@ test.each(["resources.yml", "generated.yml", "pulumi-schema.json", "terraform-sc
   },
 );
 
-test("a whyreplace rule set applies after the existing rules, and can be undone", {
-  tags: "feature",
-}, async () => {
+test("a whyreplace rule set applies after the existing rules, and can be undone", async () => {
   await shown.after(() => shown.fill("rules", '{"*": {"b": "set"}}'));
   const told = await shown.after(() => load(ruleSet("ours.json", { "*": { a: "integer", b: "ignore" } })));
   expect(told.verdict.action).toBe("no-op");

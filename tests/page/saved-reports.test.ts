@@ -1,5 +1,5 @@
 // A report that was made before, shown in a page whose policy forbids WebAssembly and workers.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { afterEach, describe, expect, test } from "vitest";
 import type { PlainReport } from "whyreplace";
@@ -51,7 +51,7 @@ async function show(report: unknown) {
 const texts = (selector: string) => shown.page.locator(selector).allInnerTexts();
 
 describe("a pair", () => {
-  test("has its verdict and rows, but no controls that need the documents", { tags: "feature" }, async () => {
+  test("has its verdict and rows, but no controls that need the documents", async () => {
     await show(pair());
     expect(await shown.actions()).toEqual(["replace"]);
     expect(await shown.verdictText()).toMatchSnapshot();
@@ -111,7 +111,7 @@ describe("a pair", () => {
 });
 
 describe("a plan", () => {
-  test("has rows that can be searched and opened", { tags: "feature" }, async () => {
+  test("has rows that can be searched and opened", async () => {
     await show(plain(whyreplace.review(terraformPlan())));
     const inspector = new Inspector(shown.page);
     await expect.poll(inspector.addresses).toEqual(ROWS);

@@ -1,5 +1,5 @@
 // The first screen, the effect of each key, and the layout of a plan.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
@@ -28,7 +28,7 @@ const infer = () =>
   compare(LAMBDA, { ...LAMBDA, memory_size: "512", runtime: "python3.13" }, { infersType: true });
 
 describe("the first screen", () => {
-  test("has one verdict, and a fix that can be tried and undone", { tags: "feature" }, async () => {
+  test("has one verdict, and a fix that can be tried and undone", async () => {
     const before = await shown.text("new");
     expect(await shown.verdictText()).toEqual([
       "Spurious replacement",

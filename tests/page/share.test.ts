@@ -1,11 +1,12 @@
 // Share links: their content in each mode, creating and opening them, and invalid links.
-/** @module-tag thorough */
+/** @module-tag browser */
 
+import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { beforeEach, describe, expect, test } from "vitest";
 import { Inspector } from "../support/browser/inspector.js";
-import { LARGE_INPUT, Shown, Site, violations } from "../support/browser/page.js";
+import { Shown, Site, violations } from "../support/browser/page.js";
 import { alikePlan, terraformPlan, UNCHANGED_VALUE, WITH_UNCHANGED_VALUE } from "../support/browser/plan.js";
 import { PLANS, SECRET_BY_RULE, tracesIn } from "../support/canaries.js";
 
@@ -134,7 +135,7 @@ describe("a link opens its content", () => {
     expect(await other.page.evaluate(() => history.length)).toBeLessThan(3);
   });
 
-  test("including settings, and choices still work", { tags: "feature" }, async () => {
+  test("including settings, and choices still work", { tags: "journey" }, async () => {
     await shown.compare(OLD, NEW, RULES);
     await shown.after(() =>
       shown.page.evaluate(() => {
@@ -270,17 +271,13 @@ describe("content that a link must omit", () => {
     expect(seen.filter((markup) => markup.includes("••••")).length).toBeGreaterThan(3);
   });
 
-  test.each<[mode: Mode]>([["Redacted"], ["Types only"]])(
-    "%s: no secret, shown or not",
-    { tags: "feature" },
-    async (mode) => {
-      await shown.compare(OLD, NEW, RULES);
-      await shown.after(() => shown.row("password").getByRole("button", { name: "Show" }).first().click());
-      expect(await shown.row("password").innerText()).toContain(SECRETS[0]);
-      const payload = payloadOf(await share(mode));
-      for (const secret of [...SECRETS, "horse", "staple"]) expect(payload).not.toContain(secret);
-    },
-  );
+  test.each<[mode: Mode]>([["Redacted"], ["Types only"]])("%s: no secret, shown or not", async (mode) => {
+    await shown.compare(OLD, NEW, RULES);
+    await shown.after(() => shown.row("password").getByRole("button", { name: "Show" }).first().click());
+    expect(await shown.row("password").innerText()).toContain(SECRETS[0]);
+    const payload = payloadOf(await share(mode));
+    for (const secret of [...SECRETS, "horse", "staple"]) expect(payload).not.toContain(secret);
+  });
 
   test.each<[mode: Mode, key: string]>([
     ["Redacted", "password"],
@@ -291,9 +288,7 @@ describe("content that a link must omit", () => {
     expect(payloadOf(await share(mode))).not.toContain("918273645");
   });
 
-  test("Types only: no value at all, in the link and in the Markdown beside it", {
-    tags: "feature",
-  }, async () => {
+  test("Types only: no value at all, in the link and in the Markdown beside it", async () => {
     const keys = Array.from({ length: 200 }, (_, at) => `key_${letters(8, at + 1)}`);
     const sides = ["alice", "robert"].map((owner) =>
       JSON.stringify(Object.fromEntries(keys.map((key, at) => [key, `${owner}${at % 3}`]))),
@@ -363,7 +358,7 @@ describe("link length", () => {
     expect(await notes()).toEqual([`The link has ${link.length} characters.`]);
   });
 
-  test("a long link offers alternatives", { tags: "feature" }, async () => {
+  test("a long link offers alternatives", async () => {
     const text = letters(9000);
     await shown.compare(`{"a": "${text}"}`, '{"a": "b"}');
     const { length } = await share();
@@ -388,11 +383,14 @@ describe("link length", () => {
     expect((await field().inputValue()).length).toBeLessThan(1000);
   });
 
-  test("a 9 MB plan is refused, and the page keeps working", LARGE_INPUT, async () => {
-    shown.allowSlowSteps();
-    const plan = terraformPlan(26_000);
-    expect(plan.length).toBeGreaterThan(9_000_000);
-    await openPlan(plan);
+  test("a plan of over 16,000 resources is refused, and the page keeps working", async () => {
+    // Unchanged resources need no analysis. Their names do not compress, so the text is too large as well.
+    const unchanged = Array.from({ length: 16_000 }, (_, index) => ({
+      address: `store_item.n${createHash("sha256").update(String(index)).digest("hex").slice(0, 12)}`,
+      change: { actions: ["no-op"], before: {}, after: {} },
+    }));
+    const plan = JSON.parse(terraformPlan());
+    await openPlan(JSON.stringify({ ...plan, resource_changes: [...plan.resource_changes, ...unchanged] }));
     await shown.page.keyboard.press("l");
     await dialog().locator(".too-large").waitFor();
     for (const mode of MODES) {

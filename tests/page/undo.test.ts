@@ -1,5 +1,5 @@
 // The page keeps the user's work: undo, redo and the warning before leaving.
-/** @module-tag thorough */
+/** @module-tag browser */
 
 import { beforeEach, describe, expect, test } from "vitest";
 import { toFragment } from "whyreplace";
@@ -132,9 +132,7 @@ describe("undo", () => {
     expect(await button("Undo").isDisabled()).toBe(true);
   });
 
-  test("goes back through pastes, typing and rules in order, and redo loses none of them", {
-    tags: "feature",
-  }, async () => {
+  test("goes back through pastes, typing and rules in order, and redo loses none of them", async () => {
     await shown.after(() => pasteOnPage(PLAN));
     const states = [await inputs()];
     for (const step of [
@@ -262,9 +260,7 @@ test("the Plan tab does not bring back a plan that a later one replaced", async 
 describe("leaving the page", () => {
   const warns = () => page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
 
-  test("asks first if the user has entered something, and staying keeps it", {
-    tags: "feature",
-  }, async () => {
+  test("asks first if the user has entered something, and staying keeps it", async () => {
     await shown.after(() => pasteOnPage(PLAN));
     const asked = page.waitForEvent("dialog");
     await page.evaluate(() => void setTimeout(() => location.reload()));

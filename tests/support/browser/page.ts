@@ -11,7 +11,7 @@ import {
   type Locator,
   type Page,
 } from "playwright-core";
-import { afterAll, afterEach, expect, inject, onTestFinished } from "vitest";
+import { afterAll, afterEach, expect, inject } from "vitest";
 import type { Counts, Outcome, Verdict } from "whyreplace";
 import { pageFolder } from "../../../scripts/build/built.mjs";
 import { browserPath } from "../../../scripts/serve/browser.mjs";
@@ -19,12 +19,6 @@ import { serve } from "../../../scripts/serve/serve.mjs";
 
 /** Generous for a busy machine, but below the test timeout, so that a failure names its locator. */
 const { BROWSER_TIMEOUT_MS = 30_000 } = process.env;
-
-/** For a test with megabytes of input, which takes about half a minute on two busy cores. */
-export const LARGE_INPUT = { timeout: 180_000 };
-
-/** For one step of such a test. */
-export const SLOW_STEP = { timeout: LARGE_INPUT.timeout / 2 };
 
 const FLAGS = [
   "--no-sandbox",
@@ -175,12 +169,6 @@ export class Shown {
     readonly page: Page,
     readonly faults: string[],
   ) {}
-
-  /** Applies {@link SLOW_STEP} to the Playwright calls of the current test. It does not affect `expect.poll`. */
-  allowSlowSteps(): void {
-    this.page.setDefaultTimeout(SLOW_STEP.timeout);
-    onTestFinished(() => this.page.setDefaultTimeout(Number(BROWSER_TIMEOUT_MS)));
-  }
 
   field(name: "old" | "new" | "rules") {
     return this.page.locator(`#${name}-field`);

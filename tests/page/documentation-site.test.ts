@@ -1,0 +1,126 @@
+// The built documentation in a browser.
+/** @module-tag browser */
+
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { pageFolder } from "../../scripts/build/built.mjs";
+import { PAGES } from "../../scripts/build/documentation.mjs";
+import { fillEditor, Site, violations } from "../support/browser/page.js";
+
+const site = await Site.open(join(pageFolder, "docs"));
+
+describe("the site", () => {
+  const showsPage = async (file: string) => {
+    const shown = await site.tab();
+    await shown.page.goto(site.url + file.replace(".md", ".html"));
+    expect(await shown.page.locator("main h1").innerText()).not.toBe("");
+    for (const example of (await shown.page.locator(".example").all()).slice(0, 2)) {
+      await example.scrollIntoViewIfNeeded();
+      await example.locator("[data-region]").first().waitFor();
+    }
+    expect(await violations(shown)).toEqual([]);
+  };
+  test.each(Object.keys(PAGES))("%s", showsPage);
+
+  test.each([
+    ["plan-text.html", "input-formats.html#terraform-plan-text"],
+    ["plan-text.html#gates", "gates.html#exit-codes"],
+    ["provider-facts.html#effects", "old-and-new.html#provider-facts"],
+    ["command-line.html#allow-files", "gates.html#allow-files"],
+    ["#playground", "element.html"],
+  ])("%s redirects to %s", async (from, to) => {
+    const { page } = await site.tab();
+    await page.goto(site.url + from, { waitUntil: "commit" });
+    await expect.poll(() => page.url()).toBe(site.url + to);
+    await page.locator(to.includes("#") ? ":target" : "main h1").waitFor();
+  });
+
+  test("search finds a section without sending the query", async () => {
+    const { page } = await site.tab();
+    await page.goto(`${site.url}installation.html`);
+    site.requests.length = 0;
+    await page.getByRole("searchbox").fill("gitlab");
+    await expect
+      .poll(() => page.locator("search a").first().getAttribute("href"))
+      .toBe("pipeline.html#gitlab-ci");
+    expect(site.requests).toEqual([expect.stringMatching(/sections\.js$/)]);
+  });
+
+  test("the grouped menu is a sidebar, and opens from a button on a phone", async () => {
+    const { page } = await site.tab();
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await page.goto(`${site.url}installation.html`);
+    const link = page.getByRole("list", { name: "Review a plan" }).getByRole("link", { name: "Renames" });
+    expect(await link.isVisible()).toBe(true);
+    await page.setViewportSize({ width: 390, height: 844 });
+    expect(await link.isVisible()).toBe(false);
+    await page.getByRole("button", { name: "Menu" }).click();
+    await link.click();
+    await page.waitForURL(/renames\.html$/);
+  });
+
+  test("code is highlighted and can be copied", async () => {
+    const { page } = await site.tab();
+    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    await page.goto(`${site.url}pipeline.html`);
+    expect(await page.locator(".hljs-attr").first().innerText()).toBe("name:");
+    await page.getByRole("button", { name: "Copy" }).first().click();
+    await expect
+      .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+      .toMatch(/^name: plan\n.*stateful$/s);
+  });
+
+  test("the element loads when an example scrolls near, and responds to edits", {
+    tags: "journey",
+  }, async () => {
+    const { page } = await site.tab();
+    await page.setViewportSize({ width: 1280, height: 400 });
+    site.requests.length = 0;
+    await page.goto(`${site.url}javascript.html`);
+    expect(site.requests.join()).not.toContain("element.js");
+    await page.goto(`${site.url}differences.html`);
+    const [first, last] = [page.locator(".example").first(), page.locator(".example").last()];
+    await expect
+      .poll(() => first.locator(".class").allInnerTexts())
+      .toEqual(["Type mismatch", "Type mismatch"]);
+    expect(await last.locator(".verdict").count()).toBe(0);
+    await fillEditor(first.locator("#new-field"), '{ "replication_factor": 7, "retention_ms": 604800000 }');
+    await expect
+      .poll(() => first.locator(".row.is-changed .path").allInnerTexts())
+      .toEqual(["replication_factor"]);
+    await last.scrollIntoViewIfNeeded();
+    await last.locator(".verdict h2").waitFor();
+  });
+
+  test("Reset returns an edited plan to its first text and report", async () => {
+    const { page } = await site.tab();
+    await page.goto(`${site.url}renames.html`);
+    const example = page.locator(".example:has(textarea)").first();
+    const [field, reset] = [example.locator("textarea"), example.getByRole("button", { name: "Reset" })];
+    const report = () => example.locator(".plan-summary, #list, .detail").allInnerTexts();
+    await example.scrollIntoViewIfNeeded();
+    await example.locator("#list[aria-busy=false] .resource").first().waitFor();
+    const [text, first] = [await field.inputValue(), await report()];
+    expect(await reset.count()).toBe(0);
+    await field.fill(text.replace("shop-orders", "shop-archive"));
+    await example.locator(".previous-plan").waitFor();
+    await reset.click();
+    await expect.poll(report).toEqual(first);
+    expect(await example.locator(".previous-plan").count()).toBe(0);
+    expect([await example.locator("textarea:focus").inputValue(), await reset.count()]).toEqual([text, 0]);
+  });
+
+  test("a live example is a table beside its editors on a wide screen", async () => {
+    const { page } = await site.tab();
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await page.goto(`${site.url}differences.html`);
+    const example = page.locator(".example").first();
+    const row = example.locator("tbody.row > tr").first();
+    expect(await row.evaluate((row) => getComputedStyle(row).display)).toBe("table-row");
+    const [old, now] = await Promise.all(
+      ["old", "new"].map((side) => example.locator(`#${side}-field`).boundingBox()),
+    );
+    expect(old?.y).toBe(now?.y);
+    expect(await page.locator(".example .copy").count()).toBe(0);
+  });
+});
