@@ -1,7 +1,7 @@
 //! The fields of a plan's resource that are computed on first access.
 //!
 //! The list below generates each field's accessor, its TypeScript type and documentation, its loader, its default for unchanged
-//! resources and older reports, and its entry in the validator. After editing it, run `UPDATE=1 cargo test --lib typescript`.
+//! resources and older reports, and its entry in the validator. After editing it, run `npm run update`.
 
 use super::comparison::Comparison;
 use crate::plan::ReviewedPlan;

@@ -65,7 +65,7 @@ fn assert_generated(file: &str, code: &str) {
         fs::write(&path, &expected).unwrap();
     }
     let committed = fs::read_to_string(&path).unwrap_or_default();
-    assert!(committed == expected, "{file} is stale; run: UPDATE=1 cargo test --lib typescript");
+    assert!(committed == expected, "{file} is stale; run: npm run update");
 }
 
 fn camel_case(name: &str) -> String {

@@ -25,7 +25,7 @@ fn generated_files_are_up_to_date() {
             fs::write(&path, &expected).unwrap();
         }
         let committed = fs::read_to_string(&path).unwrap_or_default();
-        assert!(committed == expected, "{file} is stale; run: UPDATE=1 cargo test --test core generated");
+        assert!(committed == expected, "{file} is stale; run: npm run update");
     }
 }
 
