@@ -2,17 +2,16 @@
 
 import type { Comparison, Diagnostic } from "whyreplace";
 import { mergeRules, toMarkdown, toPython, toRules, toTypeScript } from "whyreplace";
-import { differencesIn, losslessConversion, supportedSuggestions } from "#package/model/differences.js";
+import { differencesIn, supportedSuggestions } from "#package/model/differences.js";
 import type { Report } from "#package/model/report.js";
 import { isPlan, isWholePlan, resourcesOf } from "#package/model/resources.js";
-import { withWildcards } from "#package/text/path-syntax.js";
 import { shownDiagnostics } from "#package/view/plan/summary/fragment.js";
 import { prettyJson } from "../report/export.js";
 import { Presenter } from "../report/presenter.js";
 import type { ResourceDetail, Result, Selection } from "../report/types.js";
 import { NO_RULES, pairOptions, planOptions, type Settings } from "./inputs.js";
 import { questionKeys } from "./question.js";
-import { editRules, parseRules } from "./rule-edits.js";
+import { editRules } from "./rule-edits.js";
 
 export type ExportKind = "typescript" | "python" | "rules" | "markdown" | "report";
 
@@ -101,13 +100,7 @@ export class Session {
       supportedSuggestions(differencesIn(resource)),
     );
     if (isPlan(report)) return mergeRules(rules, [toRules(report, suggestions)]);
-
-    const { section } = parseRules(rules, { type, address: null });
-    const conversions = report.findings.flatMap((finding) => {
-      const keyword = finding.reallyChanges === "yes" ? losslessConversion(finding) : undefined;
-      return keyword === undefined ? [] : [{ [section]: { [withWildcards(finding.path)]: keyword } }];
-    });
-    return mergeRules(editRules(rules, { type, address: null }, { suggestions }), conversions);
+    return editRules(rules, { type, address: null }, { suggestions });
   }
 
   get #redactedSettings(): Settings {
