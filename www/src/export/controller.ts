@@ -12,9 +12,17 @@ export const NOTHING_TO_COPY = "There is nothing to copy yet.";
 export const EXPORTS: Record<ExportKind, { name: string; file: string; hint: string }> = {
   typescript: { name: "TypeScript", file: "normalize.ts", hint: CODE_HINT },
   python: { name: "Python", file: "normalize.py", hint: CODE_HINT },
-  rules: { name: "Rules", file: "whyreplace-rules.json", hint: "A rule file for --rules or the API." },
+  rules: {
+    name: "Rules",
+    file: "whyreplace-rules.json",
+    hint: "A rule file for the command line or the API.",
+  },
   markdown: { name: "Markdown", file: "whyreplace.md", hint: "A comment for a pull request or an issue." },
-  report: { name: "JSON report", file: "whyreplace-report.json", hint: "The same output as --json." },
+  report: {
+    name: "JSON report",
+    file: "whyreplace-report.json",
+    hint: "The whole report, for scripts or to open later.",
+  },
 };
 
 export interface Dialog {

@@ -42,7 +42,7 @@ export function pairView(
   const verdict = html`<span class="sign" aria-hidden="true">${symbol}</span>
     <h2 data-actions=${pair.outcomes.map(({ action }) => action).join(" ")}>${pair.name}</h2>
     ${showIf(reason.length > 0, html`<p class="explanation">${reason}</p>`)}
-    ${showIf(!context.host.compact && !context.host.readonly, stagesView(pair.stages))}`;
+    ${showIf(!context.host.readonly, stagesView(pair.stages))}`;
 
   const options = context.analysis.isSaved ? [] : optionsInForce(context.host);
   return html`<div class="detail pair">
