@@ -37,7 +37,11 @@ pub struct AlignedPair {
     /// The member of the old input that takes its place. Empty unless it was unwrapped.
     pub old_root: Path,
     /// The location of the new document's attributes in its input.
-    new_root: Path,
+    pub new_root: Path,
+    /// Whether a nested object was merged with all keys around it, as opposed to taking their place.
+    pub is_merged: bool,
+    /// Whether keys of the old document were renamed or moved, apart from unwrapping.
+    pub has_converted_keys: bool,
     /// If those were merged into the object around them, the keys that belong to that object.
     outer_keys: Vec<String>,
     /// The folded names of the shared keys in the parts of a wrapper that are not compared.
@@ -55,6 +59,8 @@ impl AlignedPair {
             moves: Vec::new(),
             old_root: Path::default(),
             new_root: Path::default(),
+            is_merged: false,
+            has_converted_keys: false,
             outer_keys: Vec::new(),
             skipped_names: BTreeSet::new(),
             notes: Vec::new(),

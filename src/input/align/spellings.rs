@@ -27,6 +27,7 @@ impl AlignedPair {
         let Renames { edits, moves, .. } = renames;
         let (from, to) = moves.first().cloned()?;
         self.edit(OLD, edits)?;
+        self.has_converted_keys = true;
 
         let [from, to] = [from, to].map(|Path(mut steps)| Path(Vec::from_iter(steps.pop())));
         self.note(
@@ -64,6 +65,7 @@ impl AlignedPair {
 
         let edits = renamed.iter().map(|(key, name)| (key.range(), quoted(name))).collect();
         self.edit(OLD, edits)?;
+        self.has_converted_keys = true;
 
         let (from, to) = moves.first()?;
         let message = format!(

@@ -18,6 +18,7 @@ impl AlignedPair {
 
         let edits = replace_fields(old, regrouped_fields(old, new)?);
         self.edit(OLD, edits)?;
+        self.has_converted_keys = true;
         self.note(OLD, "`stringData` is compared with `data`, where the API server stores it as Base64");
         Some(())
     }

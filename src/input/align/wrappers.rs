@@ -163,7 +163,10 @@ impl AlignedPair {
         if side == NEW {
             self.new_root = path.clone();
             self.outer_keys = outer_keys;
+        } else {
+            self.old_root = path.clone();
         }
+        self.is_merged = true;
         self.moves.push((path, Path::default()));
         Some(())
     }

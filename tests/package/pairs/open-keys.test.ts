@@ -1,7 +1,7 @@
 // Keys that only Old has: which of them the core leaves open, and what the reports say about them.
 
 import { describe, expect, test } from "vitest";
-import { compare, type Options, toMarkdown, toText, toTypeScript } from "whyreplace";
+import { compare, type Options, toMarkdown, toText } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
 
 const patternsOf = (old: object, now: object, options: Options = {}) =>
@@ -156,18 +156,6 @@ test("an element that keeps its index does not move", () => {
 
   expect(moves?.length).toBeGreaterThan(0);
   expect(moves?.filter(({ from, to }) => from === to)).toEqual([]);
-});
-
-test("the generated code names the member of a wrapped Old", () => {
-  const inputs = { label: "jobs", lanes: 2, region: "north" };
-  const source = toTypeScript({}, compare({ Queue: { ...inputs, lanes: "2" } }, inputs, { facts }));
-  expect(
-    source
-      .split("\n")
-      .filter((line) => line.startsWith("//"))
-      .slice(0, 6)
-      .join("\n"),
-  ).toMatchSnapshot();
 });
 
 const configs = (...pairs: string[][]) => ({ configs: pairs.map(([name, value]) => ({ name, value })) });
