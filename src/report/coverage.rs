@@ -76,11 +76,30 @@ fn add_finding(
 fn is_risky_to_revert(reviewed: &ReviewedResource, context: &SiteContext, path: &Path) -> bool {
     let is_safeguard = |name: &String| ATTRIBUTES.is_encryption(name) || ATTRIBUTES.is_protection(name);
     if attribute_names(path).iter().any(is_safeguard) {
-        return context.old.is_none_or(|old| context.documents.old.kind(old) != NodeKind::True);
+        return may_lower_protection(context, path);
     }
     if reviewed.explained.masking.reason(context).is_some() {
         return true;
     }
 
     !ATTRIBUTES.is_label(&path.first_name()) && reviewed.knowledge().security_sensitive(path).is_some()
+}
+
+/// Whether restoring the old value of a safeguard may turn it off.
+fn may_lower_protection(context: &SiteContext, path: &Path) -> bool {
+    let is_negated = |name: &String| {
+        ATTRIBUTES.is_encryption(name) && ["disable", "unencrypt"].iter().any(|word| name.contains(word))
+    };
+    if attribute_names(path).iter().any(is_negated) {
+        return true;
+    }
+
+    let old = context.old.map(|old| context.documents.old.kind(old));
+    let new = context.new.map(|new| context.documents.new.kind(new));
+    match (old, new) {
+        (Some(NodeKind::True), _) | (_, Some(NodeKind::False)) => false,
+        // The default may be safer than `false`.
+        (Some(NodeKind::False), _) => true,
+        _ => !matches!(new, None | Some(NodeKind::Null)),
+    }
 }
