@@ -202,10 +202,11 @@ pub const CATALOGUE: &[CatalogueEntry] = &[
         "Omitting the property is meant to clear it. The removal would go unnoticed.",
     ]),
     scope(Scope::WriteOnly, "write-only", Arguments::Nothing, [
-        "Marks a property that the cloud API never returns. It is ignored when the old value is missing.",
-        "The value cannot be read back, such as an initial password or a creation parameter.",
-        "You are setting the property for the first time on an existing resource. The addition would go \
-         unnoticed.",
+        "Marks a property that the cloud API never returns. It is ignored when the old value is missing, so \
+         edits are missed unless the provider stores that input.",
+        "The value cannot be read back, such as a password, and the provider stores the input in its outputs.",
+        "The provider does not store the input, or you are setting it for the first time on an existing \
+         resource. The edit would go unnoticed.",
     ]),
     scope(Scope::BackendDefault, "backend-default", Arguments::AnyValues, [
         "Ignores a server-side default when the configuration omits the property. Arguments restrict this to \

@@ -311,7 +311,10 @@ const CANDIDATES: &[CandidateWord] = &[
         Word::Scope(Scope::WriteOnly),
         Fits::Set,
         Grade::Ask,
-        Some("the cloud API already has this value and never returns it"),
+        Some(
+            "the cloud API already has this value and never returns it; edits are then missed unless the \
+             provider stores this input",
+        ),
     ),
     ask(
         EqualityWord::Float64,
