@@ -2,12 +2,14 @@
 
 use super::verdict::predict_as_removed;
 use super::{PairDifferences, differences_of};
-use crate::providers::facts::fitting_types;
+use crate::diff::decide::SiteDecision;
+use crate::providers::facts::{UnsettledKeys, fitting_types};
 use crate::report::{ReviewedPair, ReviewedResource};
-use crate::schema::{Action, Conclusion, Coverage, Finding};
+use crate::schema::{Action, ChangeKind, Classification, Conclusion, Coverage, Finding};
 use indexmap::IndexMap;
 use json_diff::diagnostic::Code;
 use json_diff::path::Path;
+use std::collections::BTreeSet;
 
 const MAX_CANDIDATES: usize = 3;
 
@@ -59,7 +61,7 @@ impl ComparedPair {
         differences
     }
 
-    /// `verdict` ignores an inferred type, so a difference that only this type settles keeps its suggested rule.
+    /// `verdict` ignores an inferred type, so a difference that only this type settles or converts keeps its suggested rule.
     pub fn findings(&self) -> Vec<Finding> {
         let of = |pair: &ReviewedPair| pair.resource().findings(pair.resource().differences());
         let TypeInference::Applied(typed) = &self.inference else { return of(&self.stated) };
@@ -67,7 +69,8 @@ impl ComparedPair {
         let mut suggestions: IndexMap<_, _> =
             of(&self.stated).into_iter().map(|each| (each.path, each.suggestion)).collect();
         let mut findings = of(typed);
-        for finding in findings.iter_mut().filter(|each| each.class.is_same() && each.suggestion.is_none()) {
+        let may_lose_rule = |each: &Finding| each.class.is_same() || each.kind == ChangeKind::Update;
+        for finding in findings.iter_mut().filter(|each| each.suggestion.is_none() && may_lose_rule(each)) {
             finding.suggestion = suggestions.swap_remove(&finding.path).flatten();
         }
         findings
@@ -100,10 +103,45 @@ fn infer_type(pair: &ReviewedPair) -> TypeInference {
 
     match &fitting_types(lookup, &reviewed.documents.old, &reviewed.documents.new)[..] {
         [] => TypeInference::None,
-        [only] if pair.has_cost_rules() => outranked(&pair.as_type(only)),
-        [only] => TypeInference::Applied(Box::new(pair.as_type(only))),
+        [only] if pair.has_cost_rules() => outranked(&with_all_facts(pair, only)),
+        [only] => TypeInference::Applied(Box::new(with_open_keys(pair, only))),
         several => among(pair, several),
     }
+}
+
+fn with_all_facts(pair: &ReviewedPair, name: &str) -> ReviewedPair {
+    pair.as_type(name, &UnsettledKeys::default())
+}
+
+/// Compares as a type whose facts leave the keys that only Old has to the user, as generated code does.
+fn with_open_keys(pair: &ReviewedPair, name: &str) -> ReviewedPair {
+    let typed = with_all_facts(pair, name);
+    let mut paths = Vec::new();
+    for path in only_in_old(pair) {
+        paths.extend(typed.aligned().moved(&path));
+        paths.push(path);
+    }
+    if paths.is_empty() {
+        return typed;
+    }
+
+    let reviewed = typed.resource();
+    let changes = reviewed.decision().contexts(SiteDecision::has_effect);
+    let changed: BTreeSet<Path> = changes.map(|(_, context)| context.path().with_any_element()).collect();
+    let patterns = paths.iter().map(Path::with_any_element);
+    let harmless = patterns.filter(|pattern| !changed.contains(pattern)).collect();
+
+    pair.as_type(name, &UnsettledKeys { paths, harmless })
+}
+
+/// The open keys, and those that `oldIs` leaves to the service.
+fn only_in_old(pair: &ReviewedPair) -> Vec<Path> {
+    let reviewed = pair.resource();
+    let differences = differences_of(&reviewed, pair.outcome(), Some(pair));
+    let open = differences.all.iter().flat_map(|each| &each.open_keys).map(|key| key.path.clone());
+
+    let unmanaged = reviewed.decision().contexts(|site| site.classification == Classification::Unmanaged);
+    open.chain(unmanaged.map(|(_, context)| context.path())).collect()
 }
 
 fn outranked(typed: &ReviewedPair) -> TypeInference {
@@ -119,10 +157,10 @@ fn outranked(typed: &ReviewedPair) -> TypeInference {
 }
 
 fn among(pair: &ReviewedPair, types: &[String]) -> TypeInference {
-    let mut forcing = forcing_paths(&pair.as_type(&types[0]));
+    let mut forcing = forcing_paths(&with_all_facts(pair, &types[0]));
     for other in &types[1..] {
         if !forcing.is_empty() {
-            let also = forcing_paths(&pair.as_type(other));
+            let also = forcing_paths(&with_all_facts(pair, other));
             forcing.retain(|path| also.contains(path));
         }
     }

@@ -28,6 +28,7 @@ pub struct OneSidedKey {
 }
 
 pub struct OneSidedKeys<'p> {
+    /// Absent for an inferred type, which settles no key.
     facts: Option<&'p AppliedFacts>,
     /// Whether one side lacks a pattern in every element. A long list would otherwise take quadratic time.
     absent_from_old: BTreeMap<Path, bool>,
@@ -45,7 +46,7 @@ impl<'p> OneSidedKeys<'p> {
         }
 
         Some(OneSidedKeys {
-            facts: pair.facts(),
+            facts: if pair.is_type_inferred() { None } else { pair.facts() },
             absent_from_old: BTreeMap::new(),
             absent_from_new: BTreeMap::new(),
         })

@@ -9,7 +9,7 @@ use crate::diff::decide::{Documents, PairRules, PlanMetadata, ResourceDecision, 
 use crate::explain::{SecretTexts, may_have_state_secrets, state_secrets};
 use crate::input::align::AlignedPair;
 use crate::input::dispatch::{ignore_server_fields, many_resources_warning};
-use crate::providers::facts::{AppliedFacts, stated_type, with_fitting_secrets};
+use crate::providers::facts::{AppliedFacts, UnsettledKeys, stated_type, with_fitting_secrets};
 use crate::report::diagnostics::provider_answers::ProviderAnswers;
 use crate::report::diagnostics::remote_diagnostics;
 use crate::report::diagnostics::rule_usage::RuleUsage;
@@ -51,6 +51,13 @@ pub struct ReviewedPair {
     is_type_inferred: bool,
 }
 
+/// What a comparison under an inferred type takes from the one without a type.
+#[derive(Clone, Copy)]
+struct Inference<'p> {
+    untyped: &'p ReviewedPair,
+    unsettled: &'p UnsettledKeys,
+}
+
 impl ReviewedPair {
     /// Runs a two-way or three-way comparison.
     pub fn new(
@@ -64,20 +71,21 @@ impl ReviewedPair {
 
     /// Compares the same documents again, with the same rules and the facts of an inferred type.
     #[must_use]
-    pub fn as_type(&self, name: &str) -> ReviewedPair {
+    pub fn as_type(&self, name: &str, unsettled: &UnsettledKeys) -> ReviewedPair {
         let options =
             Options { r#type: Some(name.to_owned()), ..Options::clone(&self.resource.decision().options) };
-        ReviewedPair::compare(self.inputs.clone(), ExtraInputs::default(), None, options, Some(self))
+        let inference = Inference { untyped: self, unsettled };
+        ReviewedPair::compare(self.inputs.clone(), ExtraInputs::default(), None, options, Some(inference))
     }
 
-    /// Aligns the documents, collects the rules that apply to them, and decides the outcome. `untyped` is the
-    /// comparison from which the type in the options was inferred.
+    /// Aligns the documents, collects the rules that apply to them, and decides the outcome. `inference` is
+    /// given if the type in the options was inferred.
     fn compare(
         documents: Documents,
         extra: ExtraInputs,
         remote: Option<Rc<Document>>,
         options: Options,
-        untyped: Option<&ReviewedPair>,
+        inference: Option<Inference>,
     ) -> ReviewedPair {
         let lists = list_mode(&extra, remote.is_some(), &options);
         let type_warning = type_without_facts(&extra, &options);
@@ -85,8 +93,8 @@ impl ReviewedPair {
             ProviderAnswers::read(extra.provider_diff, extra.update_outputs, limits(options.limits));
         let inputs = Documents { update_outputs, ..documents };
 
-        let rules = match untyped {
-            Some(untyped) => Rc::clone(&untyped.rules),
+        let rules = match inference {
+            Some(inference) => Rc::clone(&inference.untyped.rules),
             None => PairRules::new(extra.rules, options.r#type.as_deref()),
         };
         let (aligned, mut facts) = align_inputs(&inputs, &rules.rules, &options, lists);
@@ -100,15 +108,8 @@ impl ReviewedPair {
             [&documents.old, &documents.new],
             remote.as_deref(),
         );
-        let is_type_inferred = untyped.is_some();
-        let in_force = with_provider_rules(
-            in_force,
-            facts.as_mut(),
-            &aligned,
-            remote.as_deref(),
-            &options,
-            is_type_inferred,
-        );
+        let in_force =
+            with_provider_rules(in_force, facts.as_mut(), &aligned, remote.as_deref(), &options, inference);
 
         let plan_metadata = Rc::new(match remote {
             Some(_) => PlanMetadata::default(),
@@ -132,7 +133,7 @@ impl ReviewedPair {
             manifest_note,
             type_warning,
             facts,
-            is_type_inferred,
+            is_type_inferred: inference.is_some(),
         }
     }
 
@@ -143,6 +144,10 @@ impl ReviewedPair {
 
     pub fn facts(&self) -> Option<&AppliedFacts> {
         self.facts.as_ref()
+    }
+
+    pub fn is_type_inferred(&self) -> bool {
+        self.is_type_inferred
     }
 
     pub fn aligned(&self) -> &AlignedPair {
@@ -354,14 +359,14 @@ fn with_provider_rules(
     aligned: &AlignedPair,
     remote: Option<&Document>,
     options: &Options,
-    is_type_inferred: bool,
+    inference: Option<Inference>,
 ) -> Rc<Rules> {
     let [old, new] = &aligned.documents;
     let documents: Vec<&Document> = [&**old, &**new].into_iter().chain(remote).collect();
-    let is_type_uncertain = facts.is_none() || is_type_inferred;
+    let is_type_uncertain = facts.is_none() || inference.is_some();
 
     if let Some(applied) = facts {
-        rules = with_fact_rules(&rules, applied, &documents, aligned);
+        rules = with_fact_rules(&rules, applied, &documents, aligned, inference);
     }
     if is_type_uncertain && let Some(lookup) = &options.facts {
         rules = with_fitting_secrets(rules, lookup, &documents);
@@ -394,8 +399,12 @@ fn with_fact_rules(
     applied: &mut AppliedFacts,
     documents: &[&Document],
     aligned: &AlignedPair,
+    inference: Option<Inference>,
 ) -> Rc<Rules> {
     let mut of_facts = applied.apply(documents);
+    if let Some(inference) = inference {
+        inference.unsettled.withdraw_from(&mut of_facts);
+    }
     if aligned.has_note(Code::ShapesDiffer) {
         for (_, words) in &mut of_facts {
             words.retain(|term| term.word == Word::Scope(Scope::Secret));

@@ -2,10 +2,11 @@
 
 use super::TypeFacts;
 use crate::model::{ChangeValues, Plan, ResourceChange, Section};
-use crate::rules::{Rules, Scope, Term, Word};
+use crate::rules::{Cost, Rules, Scope, Term, Word};
 use crate::schema::{FactLookup, Format, Options};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, Source};
+use json_diff::path::Path;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -19,6 +20,31 @@ pub fn fitting_types(lookup: &FactLookup, old: &Document, new: &Document) -> Vec
     let find = |names: BTreeSet<String>| find(&Vec::from_iter(names).join("\n"));
     let types = find(in_both).or_else(|| find(in_new)).unwrap_or_default();
     types.lines().map(str::to_owned).collect()
+}
+
+/// The keys that only Old has. An inferred type may be wrong, so it does not say who set them.
+#[derive(Default)]
+pub struct UnsettledKeys {
+    pub paths: Vec<Path>,
+    /// The patterns of those that the type computes or defaults. Removing one forces no replacement.
+    pub harmless: BTreeSet<Path>,
+}
+
+impl UnsettledKeys {
+    /// Removes the keywords that would exclude these keys from the comparison.
+    pub fn withdraw_from(&self, rules: &mut Vec<(Path, Vec<Term>)>) {
+        for (pattern, words) in rules.iter_mut() {
+            let is_harmless = self.harmless.iter().any(|key| pattern.0.starts_with(&key.0));
+            if is_harmless {
+                words.retain(|term| term.word == Word::Scope(Scope::Secret));
+            } else if self.paths.iter().any(|path| pattern.contains(path)) {
+                words.retain(|term| !matches!(term.word, Word::Scope(Scope::Computed | Scope::Optional)));
+            }
+        }
+
+        let mutable = |key: &Path| (key.clone(), vec![Term::new(Word::Cost(Cost::Mutable), "")]);
+        rules.extend(self.harmless.iter().map(mutable));
+    }
 }
 
 /// Adds a `secret` rule for each value that is sensitive in a type that fits any of the documents.

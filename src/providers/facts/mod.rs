@@ -19,7 +19,7 @@ mod table;
 pub use applied::AppliedFacts;
 pub use conversion::{Mistyped, converted_type};
 pub use ecs::uses_awsvpc;
-pub use inferred_type::{fitting_types, with_fitting_secrets, with_inferred_types};
+pub use inferred_type::{UnsettledKeys, fitting_types, with_fitting_secrets, with_inferred_types};
 pub use rules::values_at;
 pub use stated_type::{StatedType, of_wrapper, stated_type};
 pub use table::{Attribute, Forcing, Trait, TypeFacts, table_key};
