@@ -1,7 +1,7 @@
 // Groups and orders the findings of a resource.
 
 import type { Classification, Finding, Group, Suggestion } from "../generated/types.js";
-import { isCleared, type LabelFields } from "./labels.js";
+import { isCleared, isTypeMismatch, type LabelFields } from "./labels.js";
 import type { Resource } from "./report.js";
 
 /** A finding, or a group of findings that count as one difference. */
@@ -59,12 +59,26 @@ export function suggestionOf({ finding, group }: Difference): Suggestion | null 
 export const diagnosisOf = (difference: Difference): LabelFields =>
   difference.finding ?? { ...difference.group, class: difference.class, kind: "update" };
 
-/** The suggested rules that evidence supports, which can be accepted without asking about each. */
+/** Whether both the type and the value changed, and the suggested rule only gives both sides one type. */
+export function isEditedMismatch(difference: Difference): boolean {
+  const suggestion = suggestionOf(difference);
+  const diagnosis = diagnosisOf(difference);
+  const leavesEdit = suggestion !== null && suggestion.left > 0 && suggestion.inside.length === 0;
+  return leavesEdit && diagnosis.cause !== "real-in-noise" && isTypeMismatch(diagnosis);
+}
+
+/**
+ * The suggested rules that evidence supports, which can be accepted without asking about each. They include the lossless
+ * conversion of an edited value, without which it would differ again once it is applied.
+ */
 export function supportedSuggestions(differences: readonly Difference[]): Suggestion[] {
-  const cleared = differences.filter((difference) => isCleared(diagnosisOf(difference)));
-  return cleared
-    .flatMap((difference) => suggestionOf(difference) ?? [])
-    .filter(({ grade }) => grade !== "ask");
+  return differences.flatMap((difference) => {
+    const suggestion = suggestionOf(difference);
+    if (suggestion === null || suggestion.grade === "ask") return [];
+
+    const isLosslessConversion = suggestion.grade === "certain" && isEditedMismatch(difference);
+    return isLosslessConversion || isCleared(diagnosisOf(difference)) ? suggestion : [];
+  });
 }
 
 /** Whether a built-in rule for Kubernetes manifests ignores the difference. */
@@ -83,14 +97,4 @@ export function onlySideOf({ finding }: Difference): "old" | "new" | undefined {
 export function listedIn(paths: readonly string[], differences: readonly Difference[]): Difference[] {
   const listed = new Set(paths);
   return differences.filter((each) => [each, ...each.findings].some(({ path }) => listed.has(path)));
-}
-
-const LOSSLESS = { integer: /^"?(?:0|-?[1-9]\d{0,14})"?$/, boolean: /^"?(?:true|false)"?$/ };
-
-/** The normalizer for a key whose type and value both changed. Without it, the next comparison would differ again. */
-export function losslessConversion({ class: classification, old, new: now }: Finding): string | undefined {
-  if (classification !== "real" || old === null || now === null || old.type === now.type) return undefined;
-  return Object.entries(LOSSLESS).find(
-    ([, form]) => form.test(old.text ?? "") && form.test(now.text ?? ""),
-  )?.[0];
 }

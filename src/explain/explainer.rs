@@ -108,6 +108,11 @@ impl<'m> Explainer<'m> {
         explanation
     }
 
+    /// Whether the differences are the resource's own, and not those of a value that a suggestion opens.
+    pub fn is_outermost(&self) -> bool {
+        self.depth == DEPTH
+    }
+
     pub fn context<'s>(&self, differences: &'s Differences, index: usize) -> SiteContext<'s> {
         SiteContext::new(differences, self.old_is, differences.all[index].site)
     }

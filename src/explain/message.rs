@@ -138,7 +138,9 @@ impl<'a> MessageFacts<'a> {
         }
         let is_settled = self.class.is_same();
         let is_refuted = self.assessment.really_changes == ReallyChanges::Yes
-            && self.suggestion.is_some_and(|suggestion| suggestion.grade != Grade::Ask);
+            && self
+                .suggestion
+                .is_some_and(|suggestion| suggestion.settles_all && suggestion.grade != Grade::Ask);
         match self.cause {
             Cause::Whitespace | Cause::LineEnd if self.assessment.evidence.is_some() => {
                 self.blanks_and_marks()

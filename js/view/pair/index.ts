@@ -1,6 +1,13 @@
 // Builds the view of two documents.
 
-import type { DiffRow, Finding, InnerRule, KeyReason, ValueChange } from "../../generated/types.js";
+import type {
+  DiffRow,
+  Finding,
+  InnerRule,
+  KeyReason,
+  Suggestion,
+  ValueChange,
+} from "../../generated/types.js";
 import {
   conclusionOf,
   ENGINE_KEY_LABEL,
@@ -14,6 +21,7 @@ import {
   type Difference,
   diagnosisOf,
   differencesOf,
+  isEditedMismatch,
   isServerSet,
   suggestionOf,
 } from "../../model/differences.js";
@@ -77,7 +85,7 @@ function comparisonView(resource: Resource, report: PlainReport, options: ViewOp
 
   const removed = settledRemovals(resource);
   const onlyInNew = possiblyWriteOnly(conclusion);
-  const { expected, inferred } = conclusion;
+  const { expected, inferred, tool } = conclusion;
   const ofEngine = engineKeys(conclusion);
   const rejected = new Set(expected.verdict === "rejected" ? expected.paths : []);
   // The facts make a suggested `computed` redundant. No rule helps a rejected value.
@@ -88,7 +96,10 @@ function comparisonView(resource: Resource, report: PlainReport, options: ViewOp
     ofEngine.has(row.path) ||
     rejected.has(row.path);
   const suggestionFor = (row: DiffRow): RichText => {
-    const suggested = omitsSuggestion(row) ? [] : suggestionText(sources.get(row));
+    const source = sources.get(row);
+    // The conversion of an edited value is for the user's own provider.
+    const isConvertedByTool = tool !== null && source !== undefined && isEditedMismatch(source);
+    const suggested = omitsSuggestion(row) || isConvertedByTool ? [] : suggestionText(source);
     return suggested.length === 0 && onlyInNew.has(row.path) ? writeOnlyText(row) : suggested;
   };
 
@@ -133,7 +144,7 @@ function once(suggestion: RichText, printed: Set<string>): RichText {
 }
 
 const writeOnlyText = ({ path }: DiffRow): RichText =>
-  rich`If the service never returns it: ${code(`${JSON.stringify(withWildcards(path))}: "write-only"`)}`;
+  rich`If the service never returns it: ${code(`${JSON.stringify(withWildcards(path))}: "write-only"`)}. Edits are then missed unless the provider stores this input.`;
 
 function threeWayOf(finding: Finding | undefined, options: ViewOptions): PairAttribute["threeWay"] {
   if (finding?.action == null) return null;
@@ -171,5 +182,10 @@ function suggestionText(difference: Difference | undefined): RichText {
   const byPath = new Map([suggestion, ...inside].map((rule) => [rule.path, rule]));
   const rules = joinRich([...byPath.values()].map(ruleText), " and ");
   const rest = left === 0 ? "" : `, which leaves ${pluralize(left, "real difference")}`;
-  return rich`${isCleared(diagnosis) || left > 0 ? "Suggested rule" : "To treat as equal"}: ${rules}${rest}`;
+  return rich`${suggestionLabel(difference, suggestion)}: ${rules}${rest}`;
+}
+
+function suggestionLabel(difference: Difference, { grade, left }: Suggestion): string {
+  if (isEditedMismatch(difference) && grade !== "certain") return "To compare as one type";
+  return isCleared(diagnosisOf(difference)) || left > 0 ? "Suggested rule" : "To treat as equal";
 }

@@ -5,6 +5,7 @@
 
 use super::accepted::rule_pattern;
 use super::candidates::{CandidateSite, WITH_TERMS};
+use super::conversion::{Conversion, conversion};
 use super::questions::Question;
 use crate::diff::compare::Differences;
 use crate::diff::decide::{NewIs, SiteContext};
@@ -51,7 +52,7 @@ struct Trial<'t> {
 }
 
 impl Explainer<'_> {
-    /// The suggestion for a real difference: a keyword that resolves or opens it, or else a question for the user.
+    /// The suggestion for a real difference: a keyword that resolves, opens or converts it, or else a question for the user.
     pub fn suggest_for_different(&mut self, context: &SiteContext) -> FoundSuggestion {
         let site = self.trial_site(context);
         if site.pattern.0.len() > STEPS {
@@ -60,6 +61,7 @@ impl Explainer<'_> {
         }
 
         self.try_candidates(&site)
+            .or_else(|| self.try_conversion(&site))
             .unwrap_or_else(|| FoundSuggestion { suggestion: self.ask_about(&site), nested: None })
     }
 
@@ -101,6 +103,43 @@ impl Explainer<'_> {
             }
         }
         partial
+    }
+
+    /// The keyword that gives an edited scalar one type. The edit remains.
+    fn try_conversion(&mut self, site: &TrialSite) -> Option<FoundSuggestion> {
+        let context = site.context;
+        if !self.suggests_conversions(context) {
+            return None;
+        }
+
+        let Conversion { word, same_if } = conversion(context)?;
+        if same_if.is_some() && self.masking.is_of_secret(context) {
+            return None;
+        }
+
+        let grade = if same_if.is_some() { Grade::Likely } else { Grade::Certain };
+        let terms = [Term::new(Word::Equality(word), "")];
+        let words = self.words_with(site, &terms, grade).into_owned();
+        let converted = context.differences.retry(context.site, &equalities(&words));
+        if converted.classification != Classification::Different {
+            return None;
+        }
+        self.accepted.add(site.number, &terms, grade);
+
+        let rule =
+            SuggestedRule { pattern: site.pattern.clone(), words, same_if: same_if.map(str::to_owned) };
+        let suggestion =
+            RuleSuggestion { grade, rules: vec![rule], cause: cause::of_place(context), settles_all: false };
+        let edit = NestedDiff { remaining: 1, effect: context.effect(), ..NestedDiff::default() };
+        Some(FoundSuggestion { suggestion: Some(suggestion), nested: Some(edit) })
+    }
+
+    /// Whether an edited value gets a rule for its type. That helps only where the rules decide the next action too,
+    /// and types matter inside an embedded document.
+    fn suggests_conversions(&self, context: &SiteContext) -> bool {
+        let is_decided_by_rules =
+            self.plan_metadata.stated.is_none() && self.plan_metadata.new_is == NewIs::Inputs;
+        is_decided_by_rules && self.is_outermost() && !context.differences.is_in_text(context.site.path)
     }
 
     /// A rule that only the user can confirm.
@@ -315,12 +354,22 @@ impl Explainer<'_> {
         // Rules that match inside the opened value may strengthen the action.
         let current = context.effect();
         let is_stronger = nested.effect.most > current.most || nested.effect.least > current.least;
-        let is_useful = nested.spurious > 0 || settles_all || matches_elements;
+        let converts = self.suggests_conversions(context) && decodes_one_side(context, &suggestion.rules[0]);
+        let is_useful = nested.spurious > 0 || settles_all || matches_elements || converts;
         FoundSuggestion {
             suggestion: (is_useful && !is_stronger).then_some(suggestion),
             nested: Some(nested),
         }
     }
+}
+
+/// Whether a rule parses a JSON string, and the other side is already a list or an object.
+fn decodes_one_side(context: &SiteContext, rule: &SuggestedRule) -> bool {
+    let is_string = |document: &Document, node: Option<NodeId>| {
+        node.is_some_and(|node| document.kind(node) == NodeKind::String)
+    };
+    has_equality(&rule.words, EqualityWord::Json)
+        && is_string(context.documents.old, context.old) != is_string(context.documents.new, context.new)
 }
 
 /// Whether a single value differs from the list's first element, so that wrapping it in a list explains nothing.
