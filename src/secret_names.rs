@@ -15,8 +15,12 @@ pub enum NameKind {
     Setting,
     /// It points to a secret, which its member `secret` names: `secret_key_ref`.
     Reference,
+    /// It names a setting of a mechanism, so only its content can make it a credential: `secretInit.runAsUser`.
+    MechanismSetting,
     /// `secret_id`: a UUID is the credential of a Vault role, and anything else a reference.
     Identifier,
+    /// It names something that handles secrets: `externalSecrets`. Whatever has no name of its own below it may be one.
+    Mechanism,
     /// It mentions a secret, or is inside one: `PASSWORD_PROD`, `credentials.user`.
     Related,
     /// `Authorization`: a string is a credential, but an object holds access settings.
@@ -45,6 +49,19 @@ const SETTING_WORDS: &str = "ttl length count limit size age seconds minutes hou
 
 /// Words that make a name refer to a secret, as in `existingSecret` and `imagePullSecrets`.
 const REFERRING_WORDS: &str = "existing pull";
+
+/// Words that make `secret` part of a mechanism's name: before it, as in `externalSecrets`, and at the end, as in `secretInit`.
+const MECHANISM_PREFIXES: &str = "external sealed";
+const MECHANISM_WORDS: &str =
+    "init store stores provider class driver csi operator controller sync rotation injector backend engine";
+
+/// Last words of the members through which a mechanism may get the secrets themselves.
+const CONTENT_WORDS: &str =
+    "value values data content contents literal literals env vars key keys auth pin otp code salt seed hash";
+
+/// A word with both letters and digits may be generated from this length on, and any word beyond the second.
+const MIN_MIXED_WORD: usize = 8;
+const MAX_SETTING_WORD: usize = 24;
 
 /// Words before `_KEY` that name no credential.
 const PUBLIC_KEYS: &str = "public partition sort range cache object tag kms";
@@ -117,6 +134,11 @@ impl NameKind {
     /// Classifies a name by its words: `db_password` is a credential, but `max_tokens` is a setting.
     fn of_words(name: &str) -> NameKind {
         let name = without_domain(name);
+        // Helm's `set` writes the path to a setting as one name.
+        if name.contains('.') && !name.contains('[') && name.split('.').any(is_mechanism_name) {
+            return name.split('.').fold(NameKind::Plain, NameKind::member);
+        }
+
         let words = words(name);
         let mut letters = words.concat();
         for homonym in HOMONYMS.split(' ') {
@@ -143,6 +165,8 @@ impl NameKind {
         let is_token_url = before == "token" && is_in("url uri endpoint", last);
         if counts_tokens || refers_to_secret {
             NameKind::Setting
+        } else if is_mechanism_name(name) {
+            NameKind::Mechanism
         } else if is_credential {
             NameKind::Credential
         } else if letters.ends_with("accesskeyid") {
@@ -164,9 +188,27 @@ impl NameKind {
             _ if self == NameKind::Data => self,
             _ if self == NameKind::Reference && name == "secret" => NameKind::Setting,
             kind if matches!(self, NameKind::Header | NameKind::Identifier) => kind,
+            kind if kind.is_mechanism() && self >= NameKind::Related => NameKind::Related,
             NameKind::Plain if self.is_secret() && !is_in(DESCRIBING_MEMBERS, &words(name).concat()) => {
-                NameKind::Related
+                if self.is_mechanism() && !may_name_content(name) {
+                    NameKind::MechanismSetting
+                } else {
+                    NameKind::Related
+                }
             }
+            kind => kind,
+        }
+    }
+
+    /// The kind of a part that has no name of its own, such as a list element.
+    pub fn unnamed_part(self) -> NameKind {
+        if self.is_mechanism() { NameKind::Related } else { self }
+    }
+
+    /// The kind of the value that a variable or an option with this name gets.
+    pub fn of_variable(name: &str) -> NameKind {
+        match NameKind::of(name) {
+            NameKind::Mechanism => NameKind::Related,
             kind => kind,
         }
     }
@@ -199,11 +241,18 @@ impl NameKind {
                 && !option.contains(['=', ' '])
                 && !document.raw(element).starts_with("\"--")
         });
-        option.map(NameKind::of).filter(|kind| kind.is_secret()).map_or(self, |kind| kind.max(self))
+        let inherited = self.unnamed_part();
+        let of_option = option.map(NameKind::of_variable).filter(|kind| kind.is_secret());
+        of_option.map_or(inherited, |kind| kind.max(inherited))
     }
 
     pub fn is_secret(self) -> bool {
-        self >= NameKind::Identifier
+        self >= NameKind::MechanismSetting
+    }
+
+    /// Whether the named members of a value are settings, unless their own names or contents say otherwise.
+    pub fn is_mechanism(self) -> bool {
+        matches!(self, NameKind::Mechanism | NameKind::MechanismSetting)
     }
 
     /// Whether a scalar with a name of this kind is a credential, rather than a setting or a reference.
@@ -211,8 +260,11 @@ impl NameKind {
         if self == NameKind::Identifier {
             return value.len() == 36 && value.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
         }
+        if self == NameKind::MechanismSetting && is_plain_setting(value) {
+            return false;
+        }
         let is_count = value.len() <= 3 && value.parse::<u16>().is_ok();
-        if self == NameKind::Related && (is_count || is_algorithm(value)) {
+        if self.unnamed_part() == NameKind::Related && (is_count || is_algorithm(value)) {
             return false;
         }
         if self == NameKind::Data {
@@ -225,6 +277,43 @@ impl NameKind {
             && !is_file_path(value)
             && !is_asset_key(value)
     }
+}
+
+/// Recognizes `externalSecrets` and `secretInit`, but no name that has another word for a credential.
+fn is_mechanism_name(name: &str) -> bool {
+    let words = words(name);
+    let is_secret_word = |word: &String| is_in("secret secrets", word);
+    let has_form = match &words[..] {
+        [.., before, last] if is_secret_word(last) => is_in(MECHANISM_PREFIXES, before),
+        [others @ .., last] => others.iter().any(is_secret_word) && is_in(MECHANISM_WORDS, last),
+        [] => false,
+    };
+
+    let letters = words.concat();
+    let has_other_stem = STEMS.split(' ').any(|stem| stem != "secret" && letters.contains(stem));
+    has_form && !has_other_stem && !is_environment_variable(name) && !name.contains(['.', '['])
+}
+
+/// Whether a member of a mechanism may hold a secret under a name that does not say so.
+fn may_name_content(name: &str) -> bool {
+    is_environment_variable(name) || words(name).last().is_none_or(|last| is_in(CONTENT_WORDS, last))
+}
+
+fn is_environment_variable(name: &str) -> bool {
+    !name.contains(|letter: char| letter.is_ascii_lowercase())
+}
+
+/// Recognizes a number, a quantity, a schedule, a name or a location, such as `999`, `100Mi`, `0 3 * * *` or `eu-west-1`.
+fn is_plain_setting(value: &str) -> bool {
+    let is_schedule = value.contains('*') && value.bytes().all(|byte| b"0123456789*/,- ".contains(&byte));
+    let is_plain_word = |word: &str| {
+        let has = |test: fn(&u8) -> bool| word.as_bytes().iter().any(test);
+        let is_mixed = has(u8::is_ascii_digit) && has(u8::is_ascii_alphabetic);
+        word.bytes().all(|byte| byte.is_ascii_alphanumeric())
+            && word.len() <= MAX_SETTING_WORD
+            && !(is_mixed && word.len() >= MIN_MIXED_WORD)
+    };
+    is_schedule || value.split(['-', '_', '.', '/', ':']).all(is_plain_word)
 }
 
 /// The object key of a CDK asset: the SHA-256 hash of a file, and its extension.
@@ -390,7 +479,7 @@ fn variable_kind(document: &Document, map: NodeId) -> NameKind {
     let names = document.members(map).filter(|member| {
         document.kind(member.value) == NodeKind::String && is_variable_name(&document.str(member.key))
     });
-    names.map(|member| NameKind::of(&document.str(member.value))).max().unwrap_or_default()
+    names.map(|member| NameKind::of_variable(&document.str(member.value))).max().unwrap_or_default()
 }
 
 /// Whether a member says that the `value` beside it is encrypted, as in Systems Manager.
@@ -420,6 +509,16 @@ mod tests {
             (NameKind::Identifier, "secret_id VAULT_SECRET_ID"),
             (NameKind::Reference, "secretKeyRef secret_key_ref"),
             (NameKind::Header, "authorization Proxy-Authorization"),
+            (
+                NameKind::Mechanism,
+                "externalSecrets external-secrets secretInit clusterSecretStore secrets-store-csi-driver",
+            ),
+            (NameKind::MechanismSetting, "secretInit.runAsUser app.externalSecrets.store.region"),
+            (NameKind::Credential, "secrets extraSecrets EXTERNAL_SECRET secretInit.password"),
+            (
+                NameKind::Related,
+                "secretEnv secretKeyStore secretInit.value secretInit.MAILER secretInit.args[0] secrets.secretInit.user",
+            ),
             (
                 NameKind::Credential,
                 "password DB_PASSWORD api_key clientSecret pwd pw sas PreSharedKey STRIPE_KEY DB_PASS api_tokens \

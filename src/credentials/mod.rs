@@ -1,6 +1,7 @@
 //! Finds the credentials that no tool has marked, by their names and their form.
 
 mod generated;
+mod mechanism;
 mod search;
 mod text;
 mod urls;

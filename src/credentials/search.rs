@@ -257,6 +257,10 @@ mod tests {
             (container("hunter2"), container("#")),
             (json!(container("a\"b\n").to_string()), json!(container("#").to_string())),
             (json!({"kind": "Secret", "data": {"name": "a"}}), json!({"kind": "Secret", "data": "#"})),
+            (
+                json!({"secretInit": {"pod": {"runAsUser": 1000, "value": "a"}, "args": [{"a": "b"}], "user": "a1b2c3d4"}}),
+                json!({"secretInit": {"pod": {"runAsUser": 1000, "value": "#"}, "args": [{"a": "#"}], "user": "#"}}),
+            ),
             (json!({"password": 1234, "port": 1234}), json!({"password": "#", "port": 1234})),
             (
                 json!(r#"{"encrypt":"a\nZq7xKm4Twb","token":"hunter2","mode":"fast"}"#),

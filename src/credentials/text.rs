@@ -4,6 +4,7 @@
 //! else after its line and all lines that may continue it.
 
 use super::generated::{MIN_TOKEN, generated_words};
+use super::mechanism::hidden_parts;
 use super::urls::url_passwords;
 use crate::secret_names::{
     NameKind, is_reference, is_secret_data, is_secure_type, is_variable_name, is_variable_value,
@@ -52,7 +53,7 @@ const COMMANDS: [(&str, &str); 13] = [
     ("machine", " password "),
 ];
 
-const QUOTES: [char; 2] = ['"', '\''];
+pub(super) const QUOTES: [char; 2] = ['"', '\''];
 
 /// A credential, and the kind of the name that gave it away.
 pub type FoundCredential = (Range<usize>, NameKind);
@@ -77,9 +78,17 @@ pub fn credentials(text: &str) -> Vec<FoundCredential> {
         return vec![(0..text.len(), NameKind::Related)];
     }
 
-    found.extend(
-        candidates.into_iter().filter_map(|(each, kind)| Some((scanner.value_of(each, kind)?, kind))),
-    );
+    for (assignment, kind) in candidates {
+        let Some(value) = scanner.value_of(assignment, kind) else { continue };
+        let is_yaml_block = assignment.separator == Separator::Colon && value.start > assignment.line.end;
+        if is_yaml_block && kind.is_mechanism() {
+            let parts = hidden_parts(text, assignment.line.end + 1..value.end);
+            found.extend(parts.into_iter().map(|part| (part, NameKind::Related)));
+        } else {
+            found.push((value, kind));
+        }
+    }
+
     let certain = scanner.tokens.into_iter().chain(private_keys(text)).chain(url_passwords(text));
     found.extend(certain.map(|range| (range, NameKind::Credential)));
 
@@ -252,7 +261,7 @@ impl<'t> TextScanner<'t> {
         if is_secure_type(name, value) {
             self.variables.push((item, NameKind::Credential));
         } else if is_variable_name(name) {
-            let kind = NameKind::of(value);
+            let kind = NameKind::of_variable(value);
             if kind.is_secret() {
                 self.variables.push((item, kind));
             }
@@ -361,8 +370,8 @@ impl<'t> TextScanner<'t> {
         }
 
         let start = end - block.trim_ascii_start().len();
-        let is_described =
-            !is_secret_data(assignment.name) && block.lines().all(|line| describes_secret(line, kind));
+        let is_described = !is_secret_data(assignment.name)
+            && block.lines().all(|line| describes_secret(line, kind.unnamed_part()));
         (start < end && !is_described).then_some(start..end)
     }
 
@@ -548,7 +557,7 @@ fn ends_block(content: &str) -> bool {
 }
 
 /// Whether a line of the YAML block below a secret's name holds no part of the secret.
-fn describes_secret(line: &str, kind: NameKind) -> bool {
+pub(super) fn describes_secret(line: &str, kind: NameKind) -> bool {
     let line = line.trim_ascii().trim_start_matches("- ");
     let pair = line.split_once(": ").or_else(|| Some((line.strip_suffix(':')?, "")));
     line.is_empty()
@@ -625,6 +634,14 @@ mod tests {
         "password: # comment\n  XXXX=\nhost: keep",
         "tokens:\n- XX\n# comment\n- XX\nhost: keep",
         "credentials:\n  name: a\n  code: XX\nhost: keep",
+        "secretInit:\n  runAsUser: keep\n  password: XXXX\n  image:\n    tag: 'keep' # XX\nhost: keep",
+        "secretInit:\n  args:\n  - XX\n  - mode: XX\n    user: XX\n  # XX\n  user: keep",
+        "secretInit:\n  script: |\n    XX: XX\n  flow: {a: XX}\n  run: XX XX\n  user: keep",
+        "externalSecrets:\r\n  fake:\r\n    value: XX\r\n    data:\r\n      a: XX\r\n    region: keep",
+        "externalSecrets:\n  MAILER: XX\n  admin: XX1aXX2b\n  other: XX!\n  store: keep",
+        "secrets:\n  secretInit:\n    user: XX\nhost: keep",
+        "secretEnv:\n  user: XX\nhost: keep",
+        "- name: external-secrets\n  value:\n    user: XX\n- keep",
         "default: &a XX\npassword: *a",
         "users:\n- user:\n    client-key-data: XXXX\n  name: keep",
         "env:\n  - name: DB_PASSWORD\n    value: XXXX\n  - name: MODE\n    value: keep",

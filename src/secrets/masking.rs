@@ -347,9 +347,9 @@ impl Masking {
                 }
                 Step::Key(key) => kind.member(key),
                 _ if depth + 1 == path.0.len() => {
-                    node(depth + 1).map_or(kind, |element| kind.element(document, element))
+                    node(depth + 1).map_or(kind.unnamed_part(), |element| kind.element(document, element))
                 }
-                _ => kind,
+                _ => kind.unnamed_part(),
             }
         })
     }
@@ -365,7 +365,7 @@ fn site_kind(context: &SiteContext) -> NameKind {
     let (paths, pairs) = (&context.differences.paths, &context.differences.pairs);
     let mut kind = paths.path(pairs, PathId::ROOT).0.iter().fold(NameKind::Plain, |kind, step| match step {
         Step::Key(key) => kind.member(key),
-        _ => kind,
+        _ => kind.unnamed_part(),
     });
 
     let mut ancestors = Vec::new();
@@ -385,7 +385,7 @@ fn site_kind(context: &SiteContext) -> NameKind {
                     (Some(key), Some(map)) => kind.member_in(document, map, key),
                     (Some(key), None) => kind.member(key),
                     (None, Some(element)) => kind.element(document, element),
-                    (None, None) => kind,
+                    (None, None) => kind.unnamed_part(),
                 }
             });
         kind = old_kind.max(new_kind);
