@@ -5,15 +5,14 @@ use crate::model::{ResourceChange, Section};
 use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
 use crate::plan::values::computed::is_computed;
+use crate::providers::quirks::fold_name;
 use crate::report::markers::remove_markers;
 use crate::report::{AssessedDifference, ReviewedResource, RowFacts, clear_member_order};
-use crate::schema::{
-    Action, AddressMove, Cause, ChangeKind, Classification, DiffRow, Event, ReallyChanges, ShownValue,
-    ValueType,
-};
+use crate::schema::{Action, AddressMove, Cause, ChangeKind, Classification, DiffRow, Event, ReallyChanges};
+use crate::secret_names::NameKind;
 use crate::syntax::cursor::Cursor;
 use indexmap::IndexSet;
-use json_diff::json::quoted;
+use json_diff::json::{Limits, quoted};
 use json_diff::path::{Path, Step};
 use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value;
@@ -44,7 +43,7 @@ impl ReviewedPlan {
         mark_rows(change, &mut rows);
         rows.extend(valueless_rows(change, &reviewed, differences));
         if matches!(self.happens(id), Action::Update | Action::Replace) {
-            rows.extend(provider_row(change));
+            rows.extend(provider_row(change, &reviewed));
         }
         rows
     }
@@ -118,33 +117,31 @@ fn valueless_row(path: String) -> DiffRow {
 }
 
 /// Names the old and the new provider of a resource. The name of a default provider has its version.
-fn provider_row(change: &ResourceChange) -> Option<DiffRow> {
+fn provider_row(change: &ResourceChange, reviewed: &ReviewedResource) -> Option<DiffRow> {
     let AddressMove { from, to } = change.provider_change.as_deref()?.names()?;
-    let shown = |name: &str| ShownValue {
-        r#type: ValueType::String,
-        text: Some(quoted(name)),
-        redacted_text: None,
-        masked: None,
-        range: None,
+    let (masking, rules) = (&reviewed.explained.masking, reviewed.decision().differences.rules());
+    let path = Path(vec![Step::Key("provider".to_owned())]);
+    let shown = |name: &str| {
+        let document = pulumi_value::read(quoted(name).into(), Limits::default()).ok()?;
+        Some(masking.shown_at(rules, (&document, document.root()), &path, NameKind::Plain))
     };
 
     Some(DiffRow {
-        old: Some(shown(from)),
-        new: Some(shown(to)),
+        old: shown(from),
+        new: shown(to),
         class: Classification::Different,
         cause: Cause::Real,
         really_changes: ReallyChanges::Yes,
-        ..valueless_row("provider".to_owned())
+        ..valueless_row(path.to_string())
     })
 }
 
 /// Finds `identifier`, `name`, or an attribute that is named after the type, such as `function_name` or `bucket`.
 fn name_path(resource: Cursor, r#type: &str) -> Option<Path> {
-    let fold = |name: &str| name.replace('_', "").to_ascii_lowercase();
-    let r#type = fold(r#type);
+    let r#type = fold_name(r#type);
     // Lower is better: an identifier or a bucket, then a name.
     let rank = |key: &str| {
-        let key = fold(key);
+        let key = fold_name(key);
         let is_own = |suffix: &&str| key.strip_suffix(suffix).is_some_and(|stem| r#type.ends_with(stem));
         ["identifier", "name"]
             .iter()
