@@ -8,6 +8,7 @@ use crate::plan::id::ChangeId;
 use crate::plan::renames::{MatchedChange, Matching};
 use crate::schema::{Action, Because, ChangedBy, Event, Grade, LinkKind, ReallyChanges};
 use json_diff::path::Path;
+use json_diff::sort::Order;
 use std::collections::BTreeSet;
 
 /// The maximum causes listed per resource.
@@ -42,6 +43,10 @@ impl ReviewedPlan {
                 let hidden = self.hidden_cause(index, path, *event);
                 causes.retain(|because| because.path != hidden.path);
                 causes.push(hidden);
+            }
+            // A new provider can replace a resource whatever else changes, so it must not end up among "2 more".
+            if change.provider_change.is_some() {
+                causes.order_by_key(|because| because.path.as_deref() != Some("provider"));
             }
             for because in &mut causes {
                 because.probable = because.path.is_some() && change.has_unmarked_cause();
