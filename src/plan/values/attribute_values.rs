@@ -180,11 +180,14 @@ impl ValueLister<'_> {
         source.is_some_and(|source| secrets.meet(&Path(vec![Step::Key(source.clone())])))
     }
 
-    /// Whether a path is in Pulumi's `tagsAll`, and the provider has added no tag of its own.
-    fn copies_tags(&self, path: &Path) -> bool {
+    /// Whether a path is in a derived attribute such as `tagsAll`, and the provider has added nothing of its own.
+    fn only_copies_source(&self, path: &Path) -> bool {
+        let Some((copy, source)) = path.name().and_then(|name| ATTRIBUTES.derived.get_key_value(name)) else {
+            return false;
+        };
         let inputs = Cursor::root(self.document);
-        let [all, own] = ["tagsAll", "tags"].map(|name| inputs.get(name).map(Cursor::json));
-        path.name() == Some("tagsAll") && all.is_some() && all == own
+        let [all, own] = [copy, source].map(|name| inputs.get(name).map(Cursor::json));
+        all.is_some() && all == own
     }
 
     fn origin(&self, node: NodeId, path: &Path) -> AttributeOrigin {
@@ -193,7 +196,11 @@ impl ValueLister<'_> {
         }
         // Other tools list only the inputs.
         if !self.change.tool.plans_state {
-            return if self.copies_tags(path) { AttributeOrigin::Computed } else { AttributeOrigin::Set };
+            return if self.only_copies_source(path) {
+                AttributeOrigin::Computed
+            } else {
+                AttributeOrigin::Set
+            };
         }
 
         let facts = self.reviewed.type_facts.as_ref();
