@@ -1,5 +1,6 @@
 // Lays out the advice that the core marks as primary. Most changes are intended, so only recommended fixes come with code by default.
 
+import { adviceOf, isLive } from "../../../bridge/source.js";
 import { introductionOf } from "../../../compat/fixes.js";
 import { happensTo, hasEvent, isPast } from "../../../model/actions.js";
 import type { Fix, Snippet } from "../../../model/fix.js";
@@ -131,16 +132,21 @@ function forReview(fix: Fix): Fix[] {
   return [{ ...rest, kind: "keep", text: reviewText, summary: reviewText, cost: "", snippets }];
 }
 
+type FixRanking = Pick<Fix, "primary" | "when"> & { notable?: boolean };
+
 /** In a review, an ordinary update or removal gets no advice on how to undo it. */
 function defaultFixes({ roots: [root], dependents }: AdvisedGroup, { isQuestion }: AdviceOptions): Fix[] {
   const isRisky = happensTo(root).action === "replace" || dataRisk(root) > 0 || dependents.some(isLost);
-  const fixes = isQuestion ? root.fixes : root.fixes.flatMap(forReview);
-
-  return fixes.filter(({ primary, when, notable }) => {
+  const isShown = ({ primary, when, notable }: FixRanking): boolean => {
     const isFromNewerRelease = !Object.hasOwn(LABEL, when);
     const isRelevant = when !== "if-unintended" || notable || isQuestion || isRisky;
     return (primary || isFromNewerRelease) && isRelevant;
-  });
+  };
+
+  // Wording a fix costs far more than choosing it, and most changes of a large plan show none.
+  if (!isQuestion && !isRisky && isLive(root) && !adviceOf(root).some(isShown)) return [];
+
+  return (isQuestion ? root.fixes : root.fixes.flatMap(forReview)).filter(isShown);
 }
 
 function labelOf({ kind, when }: Fix): string {
