@@ -58,6 +58,14 @@ pub struct AttributeConventions {
     pub open_values: Vec<String>,
     /// Patterns of values that grant everything, or grant something to everyone.
     pub broad_grants: Vec<String>,
+    /// Patterns of the values that grant access to everyone, in any attribute that means access.
+    pub public_grants: Vec<String>,
+    /// Lowercase parts, without underscores, of the names of such attributes.
+    access_words: Vec<String>,
+    /// The same for attributes whose values grant nothing, wherever they are.
+    non_access_words: Vec<String>,
+    /// Lowercase starts, without underscores, of the attributes from which a new store gets its content.
+    content_sources: Vec<String>,
     /// By resource type, the values of `type` for which a `value` that the provider marks as sensitive is not encrypted.
     pub plain_parameters: BTreeMap<String, Vec<String>>,
     /// Attributes that the state records only as a hash.
@@ -184,6 +192,21 @@ impl AttributeConventions {
 
     pub fn is_exposure(&self, folded_name: &str) -> bool {
         self.exposure_words.iter().any(|word| folded_name.contains(word))
+    }
+
+    pub fn means_access(&self, folded_name: &str) -> bool {
+        self.access_words.iter().any(|word| folded_name.contains(word))
+    }
+
+    /// Whether an attribute only names, describes, limits or denies something.
+    pub fn grants_nothing(&self, folded_name: &str) -> bool {
+        self.is_label(folded_name)
+            || folded_name.ends_with("name")
+            || self.non_access_words.iter().any(|word| folded_name.contains(word))
+    }
+
+    pub fn is_content_source(&self, folded_name: &str) -> bool {
+        folded_name == "snapshot" || self.content_sources.iter().any(|start| folded_name.starts_with(start))
     }
 
     /// Matches `source_code_hash`, `codeSha256` and `checksum`.

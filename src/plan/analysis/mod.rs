@@ -13,6 +13,7 @@ pub mod grouping;
 mod latest_values;
 mod parents;
 pub mod permissions;
+mod public_grants;
 mod reassess;
 mod rekey;
 mod security;

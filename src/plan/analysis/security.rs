@@ -6,6 +6,7 @@ use super::permissions::{
     NOT_ACTION, PRIVILEGED, Permissions, is_deny_rule, is_open_range, narrows_traffic,
     starts_with_short_prefix,
 };
+use super::public_grants::{may_have_public_grant, new_public_grants};
 use super::setting_side::{SettingSide, displayed};
 use crate::model::{ATTRIBUTES, Section, is_unset};
 use crate::plan::ReviewedPlan;
@@ -313,6 +314,13 @@ impl SecurityFinder<'_> {
         let mut grants = change.after.added(&change.before);
         grants.retain(|grant| self.widens_access(grant, &setting.name, setting.is_sensitive));
 
+        let [old, new] = [&change.old, &change.new].map(|side| side.json.as_deref().unwrap_or_default());
+        for grant in new_public_grants(&setting.name, old, new) {
+            if !grants.contains(&grant) {
+                grants.push(grant);
+            }
+        }
+
         // A part of a condition does not show whether it narrows or opens its statement.
         if setting.is_inside("Condition")
             && let Some(statement) = &change.new.conditional_statement
@@ -456,10 +464,11 @@ impl SecurityFinder<'_> {
     }
 }
 
-/// A cheap test for an open address range, a privileged container or a value such as `public`.
+/// A cheap test for an open address range, a privileged container, a public grant or a value such as `public`.
 fn may_grant(json: &str) -> bool {
     json.split('/').skip(1).any(starts_with_short_prefix)
         || json.contains(PRIVILEGED)
+        || may_have_public_grant(json)
         || is_one_of(&ATTRIBUTES.open_values, json)
 }
 
