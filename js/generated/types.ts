@@ -1763,9 +1763,10 @@ caveat?: StakeCaveat, };
  * `assumed`: the input does not show that the data exists. `identifier`: an ID or an address is lost, but no stored data.
  * `only-if-empty`: the tool cannot delete an object that holds data. `rewritten`: the plan writes the same content again.
  * `with-parent`: the object is part of another that is destroyed. `edited`: its own new content forces the replacement.
- * `reattached`: the replacement uses the retained data again.
+ * `reattached`: the replacement uses the retained data again. `superseded`: other resources switch to a new store that
+ * starts without the data.
  */
-export type StakeCaveat = "assumed" | "identifier" | "only-if-empty" | "rewritten" | "with-parent" | "edited" | "reattached";
+export type StakeCaveat = "assumed" | "identifier" | "only-if-empty" | "rewritten" | "with-parent" | "edited" | "reattached" | "superseded";
 
 /**
  * A grant or denial that a policy edit adds or removes.

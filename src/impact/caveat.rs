@@ -6,7 +6,7 @@ use super::facts::TYPES;
 use super::spelling::is_same_name;
 use crate::model::{OldObject, is_zero};
 use crate::plan::{ChangeId, ReviewedPlan, with_ids};
-use crate::schema::{Action, Ending, Stake, StakeCaveat};
+use crate::schema::{Action, Ending, Event, HoldsData, Stake, StakeCaveat};
 use json_diff::path::{Path, PathSyntax, Step};
 
 const SECRET_DATA: [&str; 3] = ["data", "string_data", "binary_data"];
@@ -42,9 +42,20 @@ pub fn caveat(
     let is_managed = plan.changes()[index].old_object == OldObject::Managed;
     match stake.ending {
         Ending::Kept if is_managed && plan.destroyed_parent(index).is_some() => Some(StakeCaveat::WithParent),
+        Ending::Kept | Ending::Copy
+            if stake.holds_data == HoldsData::Surely && is_superseded(plan, index) =>
+        {
+            Some(StakeCaveat::Superseded)
+        }
         Ending::Deleted if is_deleted_only_if_empty(plan, index) => Some(StakeCaveat::OnlyIfEmpty),
         _ => stake.caveat,
     }
+}
+
+/// A rename has its own warning, and its fix keeps the data.
+fn is_superseded(plan: &ReviewedPlan, index: ChangeId) -> bool {
+    plan.is_superseded(index)
+        && !plan.because(index).iter().any(|because| because.event == Some(Event::Renamed))
 }
 
 /// Whether a Kubernetes Secret is replaced because of its own data, which the plan then writes.

@@ -8,6 +8,7 @@ mod caveat;
 mod ddl;
 mod deletion;
 mod facts;
+mod fate;
 mod migration;
 mod spelling;
 mod stated_type;
@@ -16,12 +17,14 @@ mod update;
 use crate::model::{OldObject, ResourceChange, Section};
 use crate::plan::{ChangeId, ReviewedPlan};
 use crate::schema::{
-    Action, Certainty, CounterpartRelation, DataLoss, Destruction, Ending, Event, HoldsData, Impact, Stake,
+    Action, Certainty, CounterpartRelation, DataLoss, Destruction, Ending, Event, HoldsData, Impact,
+    OldObjectFate, Stake, StakeCaveat,
 };
 use attributes::{ResourceSettings, Setting};
 use catalog::ResourceType;
 use deletion::{Truth, deletion_stake, gravest, indirect_stake};
 use facts::{Category, NameReuse};
+use fate::old_object_fate;
 pub use migration::migration_steps;
 use stated_type::stated_type;
 use std::cell::LazyCell;
@@ -199,7 +202,14 @@ impl<'a> TypedChange<'a> {
 
         match self.change.old_object {
             // The new object has all the content that the configuration supplies.
-            OldObject::Survives if self.is_upload() => None,
+            OldObject::Survives | OldObject::Managed if self.is_kept_upload() => None,
+            OldObject::Survives if self.may_leave_unknown_data() => {
+                let caveat = Some(StakeCaveat::Assumed);
+                Some((
+                    Impact::default(),
+                    Some(Stake { ending: Ending::Kept, note: None, caveat, ..stated_stake() }),
+                ))
+            }
             OldObject::Survives => Some((Impact::default(), Some(category?.stake(Ending::Kept)))),
             OldObject::Absent => Some((without_loss, None)),
             OldObject::Snapshot => {
@@ -217,8 +227,7 @@ impl<'a> TypedChange<'a> {
         let indirect =
             if resource_type.deletions.is_empty() { None } else { indirect_stake(resource_type, &settings) };
 
-        let is_stated_stateless = self.change.is_stateful == Some(false) && !resource_type.is_opaque();
-        let unknown_type = !resource_type.is_known() && !is_stated_stateless;
+        let unknown_type = self.is_unknown_type();
         let may_hold_data = unknown_type || self.holds_data() || indirect.is_some();
 
         let stake = match indirect {
@@ -235,8 +244,22 @@ impl<'a> TypedChange<'a> {
         (Impact { destruction, data_loss, unknown_type }, stake)
     }
 
-    fn is_upload(&self) -> bool {
+    fn is_unknown_type(&self) -> bool {
+        let is_stated_stateless = self.change.is_stateful == Some(false) && !self.resource_type.is_opaque();
+        !self.resource_type.is_known() && !is_stated_stateless
+    }
+
+    /// Whether a successor takes the place of an object of which neither the catalog nor the tool says if it holds data.
+    fn may_leave_unknown_data(&self) -> bool {
+        self.is_planned
+            && self.action == Action::Replace
+            && self.change.is_stateful != Some(true)
+            && self.is_unknown_type()
+    }
+
+    fn is_kept_upload(&self) -> bool {
         self.plan.routine_replacement(self.id) == Some(CounterpartRelation::Upload)
+            && old_object_fate(self.plan, self.id) == Some(OldObjectFate::Kept)
     }
 
     fn holds_data(&self) -> bool {

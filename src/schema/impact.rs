@@ -93,7 +93,8 @@ pub struct Stake {
 /// `assumed`: the input does not show that the data exists. `identifier`: an ID or an address is lost, but no stored data.
 /// `only-if-empty`: the tool cannot delete an object that holds data. `rewritten`: the plan writes the same content again.
 /// `with-parent`: the object is part of another that is destroyed. `edited`: its own new content forces the replacement.
-/// `reattached`: the replacement uses the retained data again.
+/// `reattached`: the replacement uses the retained data again. `superseded`: other resources switch to a new store that
+/// starts without the data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "kebab-case")]
@@ -105,4 +106,5 @@ pub enum StakeCaveat {
     WithParent,
     Edited,
     Reattached,
+    Superseded,
 }

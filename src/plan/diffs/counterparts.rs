@@ -4,14 +4,12 @@ use super::caches::{Counterparts, PairedChange};
 use super::swaps::find_swaps;
 use crate::plan::ReviewedPlan;
 use crate::plan::id::{ChangeId, with_ids};
-use crate::schema::{Counterpart, CounterpartRelation};
+use crate::schema::CounterpartRelation;
 
 impl ReviewedPlan {
-    pub fn counterpart(&self, id: ChangeId) -> Option<Counterpart> {
-        let PairedChange { index, relation } = self.paired_change(id)?;
-        let is_routine = relation != CounterpartRelation::Swap;
-        let fate = if is_routine { self.old_object_fate(id) } else { None };
-        Some(Counterpart { address: self.changes()[index].address.clone(), relation, fate })
+    /// The other half of a new revision, a new upload or a swap.
+    pub fn other_half(&self, id: ChangeId) -> Option<(ChangeId, CounterpartRelation)> {
+        self.paired_change(id).map(|PairedChange { index, relation }| (index, relation))
     }
 
     pub(super) fn paired_change(&self, index: ChangeId) -> Option<PairedChange> {

@@ -4,15 +4,13 @@
 
 use crate::diff::decide::Documents;
 use crate::diff::equivalence::is_timestamp;
-use crate::model::{OldObject, ResourceChange, Section};
+use crate::model::{ResourceChange, Section};
 use crate::plan::analysis::analyzed::CausalAttribute;
 use crate::plan::analysis::generated_names::differ_in_timestamp;
 use crate::plan::id::{ChangeId, with_ids};
 use crate::plan::{ReviewedPlan, is_change};
 use crate::providers::routine::{RoutineType, set_attribute};
-use crate::schema::{
-    Action, Classification, CounterpartRelation, OldObjectFate, ReallyChanges, ReplaceOrder,
-};
+use crate::schema::{Action, Classification, CounterpartRelation, ReallyChanges, ReplaceOrder};
 use crate::syntax::cursor::Cursor;
 use json_diff::path::Path;
 
@@ -43,28 +41,6 @@ impl ReviewedPlan {
 
         let is_harmless = keeps_stage(change, routine, &documents) && !self.may_be_shared(change, routine);
         (is_harmless && self.is_forced_by_edit(id, &documents)).then_some(CounterpartRelation::Revision)
-    }
-
-    /// The fate of the old object in a routine replacement. `None` for the created half of a pair.
-    pub(super) fn old_object_fate(&self, id: ChangeId) -> Option<OldObjectFate> {
-        let change = &self.changes()[id];
-        if self.happens(id) == Action::Create {
-            return None;
-        }
-
-        let documents = self.documents(id)?;
-        let skips_destroy =
-            set_attribute(Cursor::root(&documents.old), "skip_destroy").is_some_and(Cursor::is_true);
-        if change.old_object == OldObject::Survives || skips_destroy {
-            return Some(OldObjectFate::Kept);
-        }
-
-        // Plan text hides an unchanged `skip_destroy`.
-        if change.has_elided_values() {
-            return None;
-        }
-        let is_deregistered = RoutineType::of(&change.r#type)?.is_deregistered;
-        Some(if is_deregistered { OldObjectFate::Deregistered } else { OldObjectFate::Deleted })
     }
 
     /// Whether the input has all the changed values, and nothing else causes the replacement or says that data is at stake.

@@ -16,6 +16,8 @@ pub struct ValueCaches {
     pub(super) lost_ids: OnceCell<Vec<(ChangeId, String)>>,
     pub(super) shared_objects: OnceCell<SharedObjects>,
     pub(super) parts: PartIndexes,
+    /// The removed objects whose users switch to a new, empty one.
+    pub(super) superseded: OnceCell<BTreeSet<ChangeId>>,
 }
 
 /// Relates parts, such as rules and attachments, to their parents.

@@ -10,3 +10,4 @@ mod parts;
 pub mod resource_values;
 pub mod settings;
 mod shared_objects;
+mod superseded_stores;

@@ -242,7 +242,7 @@ fn known_text(document: &Document, node: NodeId) -> Option<String> {
 }
 
 /// The identifiers of an object, and the expression with which a template refers to it.
-fn own_names(change: &ResourceChange, values: &Document) -> Vec<String> {
+pub(super) fn own_names(change: &ResourceChange, values: &Document) -> Vec<String> {
     let own_type = folded_type(change);
     let mut names = vec![format!("${{{}}}", change.address)];
     if values.kind(values.root()) == NodeKind::Map {

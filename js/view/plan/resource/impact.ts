@@ -50,13 +50,17 @@ export function impactText({ atStake, happens }: Pick<Resource, "atStake" | "hap
 
   const text = ENDING_TEXT[atStake.ending]?.(atStake) ?? sentences(atStake.ending);
   if (atStake.caveat === "rewritten") return rich`${text} The plan writes its current value again.`;
+  if (atStake.caveat === "superseded")
+    return rich`${text} References to it switch to a new resource, which starts without its data.`;
 
   // A safeguard protects the old object, and is easily taken to mean that nothing is lost.
   const hasSafeguard = atStake.ending !== "deleted" && atStake.holdsData === "surely";
   if (!hasSafeguard || happens?.action !== "replace") return text;
-  return atStake.ending.startsWith("refused")
-    ? rich`${text} If it is replaced later, its data is not carried over.`
-    : rich`${text} Its data is not carried over to the replacement.`;
+  if (atStake.ending.startsWith("refused"))
+    return rich`${text} If it is replaced later, its data is not carried over.`;
+
+  const data = atStake.caveat === "assumed" ? "Its data, if any," : "Its data";
+  return rich`${text} ${data} is not carried over to the replacement.`;
 }
 
 const sentences = (...texts: (string | null)[]): RichText =>

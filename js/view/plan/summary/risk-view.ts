@@ -95,8 +95,9 @@ function headlineOf(risk: Risk, risks: Risks): RichText {
   if (risk === "security") return [`${pluralize(resources.length, "change")} may weaken security`];
   const name = code(displayName(first));
   if (risk === "not-copied") {
+    const data = first.atStake?.caveat === "assumed" ? "its data, if any," : "its data";
     return resources.length === 1
-      ? rich`${name} ${fateOf(first)}, and its data is not copied`
+      ? rich`${name} ${fateOf(first)}, and ${data} is not copied`
       : rich`Data is not copied in ${resources.length} replacements${typesText(resources)}`;
   }
   const label = DATA_LABELS[risk] ?? "";

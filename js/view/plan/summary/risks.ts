@@ -84,6 +84,7 @@ function isStanding(resource: Resource): boolean {
 function leavesDataBehind(resource: Resource): boolean {
   const { atStake } = resource;
   if (atStake?.ending.startsWith("refused") || atStake?.caveat === "rewritten") return false;
+  if (atStake?.caveat === "superseded") return true;
   return happensTo(resource).action === "replace" || hasEvent(resource, "renamed");
 }
 
