@@ -21,7 +21,7 @@ pub struct ChosenPlan<'d> {
     pub others: Vec<OtherDocument>,
 }
 
-/// A document of another format, which is not read.
+/// A document that needs another reader, and is not read.
 pub struct OtherDocument {
     pub format: Format,
     pub span: Span,
@@ -46,13 +46,16 @@ impl Candidate<'_> {
 
         let document = self.document;
         let has_object = ["old", "new"].iter().any(|side| document.get(side).is_some_and(Cursor::is_map));
-        let is_resource = has_object && ["address", "urn", "type"].iter().any(|name| document.has(name));
-        !is_resource
+        let has_any = |names: &[&str]| names.iter().any(|name| document.has(name));
+        let is_resource = has_object && has_any(&["address", "urn", "type"]);
+        let states_action = (has_object || document.has("address")) && has_any(&["action", "replaces"]);
+        let is_deletion = has_object && document.get("new").is_none();
+        !(is_resource || states_action || is_deletion)
     }
 }
 
-/// Picks the format of the first plan, preferring one that is not a log line, and collects all documents in
-/// that format. Returns `None` if no document has a supported format.
+/// Picks the reader of the first plan, preferring one that is not a log line, and collects all documents that
+/// it reads. Returns `None` if no document has a supported format.
 pub fn choose<'d>(source: &Source, documents: &'d [Document]) -> Option<ChosenPlan<'d>> {
     let mut candidates = Vec::new();
     for root in documents.iter().map(Cursor::root) {
@@ -77,7 +80,7 @@ pub fn choose<'d>(source: &Source, documents: &'d [Document]) -> Option<ChosenPl
         // CI logs echo a command's output. Equal plans inside one document are separate plans.
         let may_be_echo = is_root && reader.unit == DocumentUnit::Plan { skip_echo: true };
         let has_same_text = |other: &Cursor| source.slice(other.span()) == source.slice(document.span());
-        if reader.format != chosen.reader.format {
+        if !chosen.reader.also_reads(reader) {
             chosen.others.push(OtherDocument {
                 format: reader.format,
                 span: document.span(),

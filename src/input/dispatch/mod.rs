@@ -248,9 +248,10 @@ fn read_text(text: &str) -> Option<Plan> {
 fn report_others(builder: &mut PlanBuilder, chosen: &ChosenPlan) {
     for OtherDocument { format, span, is_log_line } in &chosen.others {
         let code = if *is_log_line { Code::PlanAround } else { Code::PlanEntry };
+        let kind = if *format == chosen.reader.format { "layout" } else { "format" };
         let format = format.as_str();
         let message =
-            format!("the input also contains a document in another format ({format}), which was not read");
+            format!("the input also contains a document in another {kind} ({format}), which was not read");
         builder.report(code, message, *span);
     }
 }

@@ -2,20 +2,27 @@
 
 use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
-use json_diff::json::{self, Limits};
+use json_diff::json::{self, Document, Limits};
 use std::collections::BTreeSet;
 
 const SIDES: [&str; 2] = ["old", "new"];
 
-/// An object in an entry.
+/// Only the first objects are compared, which keeps the time linear.
+const MAX_FIELDS: usize = 50;
+
+/// An object in an entry, or one level below that.
 struct EntryField {
-    name: String,
+    /// The entry's member that is or contains it.
+    member: String,
+    /// As in `state.props`.
+    path: String,
     keys: BTreeSet<String>,
 }
 
 impl EntryField {
+    /// Whether either has most of the other's keys.
     fn resembles(&self, other: &EntryField) -> bool {
-        2 * self.keys.intersection(&other.keys).count() > self.keys.len()
+        2 * self.keys.intersection(&other.keys).count() > self.keys.len().min(other.keys.len())
     }
 }
 
@@ -32,14 +39,14 @@ pub fn find_slip(builder: &mut PlanBuilder, entry: Cursor) -> Option<String> {
     }
 
     let (sides, others): (Vec<EntryField>, Vec<EntryField>) =
-        fields_of(builder, entry).into_iter().partition(|field| SIDES.contains(&&*field.name));
+        fields_of(builder, entry).into_iter().partition(|field| SIDES.contains(&&*field.member));
     if let [absent] = missing[..] {
         let other = others
             .iter()
             .find(|other| sides.iter().any(|side| side.keys.is_empty() || side.resembles(other)))?;
         return Some(format!(
             "has no `{absent}`, but `{}` looks like it; rename that field, or add `{absent}: null`",
-            other.name
+            other.path
         ));
     }
 
@@ -47,8 +54,8 @@ pub fn find_slip(builder: &mut PlanBuilder, entry: Cursor) -> Option<String> {
         .iter()
         .enumerate()
         .flat_map(|(index, one)| others[index + 1..].iter().map(move |other| (one, other)));
-    let (one, other) = pairs.find(|(one, other)| one.resembles(other) || other.resembles(one))?;
-    Some(format!("has `{}` and `{}`; name them `old` and `new`", one.name, other.name))
+    let (one, other) = pairs.find(|(one, other)| one.member != other.member && one.resembles(other))?;
+    Some(format!("has `{}` and `{}`; name them `old` and `new`", one.path, other.path))
 }
 
 fn is_json_text(value: Cursor) -> bool {
@@ -56,13 +63,30 @@ fn is_json_text(value: Cursor) -> bool {
     text.is_some_and(|text| json::read(text.into_bytes(), Limits::default()).is_ok())
 }
 
-/// Only the first objects are compared, which keeps the time linear.
+/// The objects of an entry, then those inside the ones that are not its sides.
 fn fields_of(builder: &mut PlanBuilder, entry: Cursor) -> Vec<EntryField> {
-    const MAX_FIELDS: usize = 50;
-    let objects = entry.members().filter(|(_, value)| value.is_map()).take(MAX_FIELDS);
-    let fields = objects.filter_map(|(name, value)| {
-        let object = builder.read_outline(value.span())?;
-        Some(EntryField { name, keys: Cursor::root(&object).members().map(|(key, _)| key).collect() })
-    });
-    fields.collect()
+    let mut fields = Vec::new();
+    let mut nested = Vec::new();
+    for (member, object) in objects_in(builder, entry, MAX_FIELDS) {
+        let object = Cursor::root(&object);
+        if !SIDES.contains(&&*member) {
+            for (name, inner) in objects_in(builder, object, MAX_FIELDS - nested.len()) {
+                let keys = keys_of(Cursor::root(&inner));
+                nested.push(EntryField { member: member.clone(), path: format!("{member}.{name}"), keys });
+            }
+        }
+        fields.push(EntryField { path: member.clone(), member, keys: keys_of(object) });
+    }
+
+    fields.append(&mut nested);
+    fields
+}
+
+fn objects_in(builder: &mut PlanBuilder, parent: Cursor, limit: usize) -> Vec<(String, Document)> {
+    let objects = parent.members().filter(|(_, value)| value.is_map()).take(limit);
+    objects.filter_map(|(name, value)| Some((name, builder.read_outline(value.span())?))).collect()
+}
+
+fn keys_of(object: Cursor) -> BTreeSet<String> {
+    object.members().map(|(key, _)| key).collect()
 }

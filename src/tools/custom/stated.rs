@@ -4,6 +4,7 @@ use crate::model::OldObject;
 use crate::schema::Action;
 use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
+use crate::tools::pulumi::formats::step_action;
 use json_diff::diagnostic::Code;
 use json_diff::json::NodeKind;
 use json_diff::path::{Path, PathSyntax};
@@ -60,12 +61,19 @@ struct EntryReader<'r, 'b> {
 
 impl<'r> EntryReader<'r, '_> {
     fn action(&mut self) -> Option<Action> {
-        let action = self.field("action")?.text().and_then(|word| action_named(&word));
+        let Some(field) = self.field("action") else { return self.destructive_step() };
+
+        let action = field.text().and_then(|word| action_named(&word));
         if action.is_none() {
             let words: Vec<&str> = Action::ALL.iter().map(|action| action.as_str()).collect();
             self.report("action", &format!("has an unknown `action`; expected one of {}", words.join(", ")));
         }
         action
+    }
+
+    /// A Pulumi step with unusual states reads as an entry. Any other `op` may be the tool's own, and is left to the rules.
+    fn destructive_step(&self) -> Option<Action> {
+        step_action(self.entry).filter(|action| matches!(action, Action::Replace | Action::Delete))
     }
 
     fn replace_paths(&mut self) -> Vec<Path> {

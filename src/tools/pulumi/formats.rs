@@ -3,10 +3,11 @@
 use super::profile::PROFILE;
 use super::stack_export::deployment;
 use super::text::detailed_diff;
-use super::{events, grpc_log, preview, step, text};
-use crate::schema::Format;
+use super::{events, grpc_log, preview, step, text, urn};
+use crate::schema::{Action, Format};
 use crate::syntax::cursor::Cursor;
 use crate::tools::common::reader::{DocumentUnit, Hint, PlanReader, TextReader, ToolFormats};
+use json_diff::json::{self, Limits};
 
 pub static FORMATS: ToolFormats = ToolFormats {
     description: Some("pulumi preview (text or --json), Pulumi engine events and provider logs"),
@@ -76,16 +77,33 @@ fn is_preview(document: Cursor) -> bool {
         || document.elements_of("steps").any(|step| step.has("op") && step.has("urn"))
 }
 
-/// The metadata of an event. Its states repeat the URN, unlike the properties in a tool's own list.
+/// The metadata of an event. An entry of a tool's own list can have the same keys, but its sides are properties instead of states.
 fn is_step(document: Cursor) -> bool {
     let Some(urn) = document.get("urn") else { return false };
     let is_operation = document.text_of("op").is_some_and(|op| step::operation(&op).is_some());
-    // The states are not parsed yet.
-    let is_state = |name| {
-        let text = document.get(name).map_or("", Cursor::json);
-        text.contains("\"urn\"") && text.contains(urn.json())
-    };
-    is_operation && document.has("type") && (is_state("old") || is_state("new"))
+    if !is_operation || !document.has("type") {
+        return false;
+    }
+
+    // The sides are not parsed yet.
+    let mut sides = ["old", "new"].into_iter().filter_map(|name| document.get(name)).map(Cursor::json);
+    if sides.clone().any(|side| side.contains("\"urn\"") && side.contains(urn.json())) {
+        return true;
+    }
+
+    let has_side = document.has("old") || document.has("new");
+    has_side && !document.has("action") && step_action(document).is_some() && sides.all(is_state)
+}
+
+fn is_state(side: &str) -> bool {
+    let has_values = |state: Cursor| state.has("inputs") || state.has("outputs");
+    json::read(side.into(), Limits::default()).is_ok_and(|state| has_values(Cursor::root(&state)))
+}
+
+/// The action of an object that has the `op` and the `urn` of a step.
+pub fn step_action(document: Cursor) -> Option<Action> {
+    let (action, _) = step::operation(&document.text_of("op")?)?;
+    urn::fields(&document.text_of("urn")?).map(|_| action)
 }
 
 fn is_event(document: Cursor) -> bool {
