@@ -29,6 +29,25 @@ pub struct OtherDocument {
     pub is_log_line: bool,
 }
 
+/// An object that may be a plan.
+#[derive(Clone, Copy)]
+pub struct Unwrapped<'d> {
+    document: Cursor<'d>,
+    /// False if it is inside a list or a wrapper.
+    is_root: bool,
+}
+
+/// Takes the objects that may be plans out of their lists and wrappers.
+pub fn unwrap_plans(documents: &[Document]) -> Vec<Unwrapped<'_>> {
+    let mut unwrapped = Vec::new();
+    for root in documents.iter().map(Cursor::root) {
+        for document in plans(root) {
+            unwrapped.push(Unwrapped { document, is_root: document.span() == root.span() });
+        }
+    }
+    unwrapped
+}
+
 /// A document that a reader recognizes.
 struct Candidate<'d> {
     reader: &'static PlanReader,
@@ -56,14 +75,10 @@ impl Candidate<'_> {
 
 /// Picks the reader of the first plan, preferring one that is not a log line, and collects all documents that
 /// it reads. Returns `None` if no document has a supported format.
-pub fn choose<'d>(source: &Source, documents: &'d [Document]) -> Option<ChosenPlan<'d>> {
+pub fn choose<'d>(source: &Source, unwrapped: &[Unwrapped<'d>]) -> Option<ChosenPlan<'d>> {
     let mut candidates = Vec::new();
-    for root in documents.iter().map(Cursor::root) {
-        for document in plans(root) {
-            if let Some(reader) = detect::reader(document) {
-                candidates.push(Candidate { reader, document, is_root: document.span() == root.span() });
-            }
-        }
+    for &Unwrapped { document, is_root } in unwrapped {
+        candidates.extend(detect::reader(document).map(|reader| Candidate { reader, document, is_root }));
     }
 
     let first = candidates.iter().min_by_key(|candidate| candidate.is_log_line())?;
@@ -101,9 +116,8 @@ pub fn has_plan(document: &Document) -> bool {
 }
 
 /// The hint for the first recognized but unsupported document.
-pub fn first_hint(documents: &[Document]) -> Option<(Hint, Span)> {
-    let mut candidates = documents.iter().map(Cursor::root).flat_map(plans);
-    candidates.find_map(|document| Some((detect::hint(document)?, document.span())))
+pub fn first_hint(unwrapped: &[Unwrapped]) -> Option<(Hint, Span)> {
+    unwrapped.iter().find_map(|Unwrapped { document, .. }| Some((detect::hint(*document)?, document.span())))
 }
 
 /// Unwraps lists and wrapper objects.

@@ -6,6 +6,7 @@
 mod choose;
 mod collections;
 mod detect;
+mod plain_json;
 mod rule_files;
 mod text;
 mod unread;
@@ -30,9 +31,10 @@ use crate::tools::common::text_plan::TextPlan;
 use crate::tools::terraform::formats::binary_hint;
 use crate::tools::terraform::state_file::is_state;
 use crate::tools::terraform::{lone_change, run_summary};
-use choose::{ChosenPlan, OtherDocument, choose, first_hint, has_plan};
+use choose::{ChosenPlan, OtherDocument, choose, first_hint, has_plan, unwrap_plans};
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, Limits, NodeKind, ParseFailure, Source};
+use plain_json::is_plain_json;
 use text::extract_documents;
 
 /// Reads a plan.
@@ -60,7 +62,7 @@ fn read_restored(input: String, options: ReadOptions) -> Result<Plan, ParseFailu
 
     let limits = options.limits;
     let extracted = extract_documents(input, limits);
-    let Some(chosen) = choose(&extracted.source, &extracted.documents) else {
+    let Some(chosen) = choose(&extracted.source, &unwrap_plans(&extracted.documents)) else {
         if is_empty_list(extracted.source.slice(extracted.searched)) {
             return Ok(PlanBuilder::new(&extracted.source, extracted.mark, limits)
                 .finish(Format::Pairs, &ToolProfile::DEFAULT));
@@ -181,18 +183,22 @@ pub fn detect(bytes: Vec<u8>) -> DetectedFormat {
         return known(plan.format, Confidence::Likely);
     }
 
-    let ExtractedDocuments { source, documents, .. } = extracted;
-    if let Some(chosen) = choose(&source, &documents) {
-        known(chosen.reader.format, Confidence::Certain)
-    } else if let Some(plan) = read_any_text(source.text(), ReadOptions::default()) {
+    let ExtractedDocuments { source, documents, .. } = &extracted;
+    let unwrapped = unwrap_plans(documents);
+    if let Some(chosen) = choose(source, &unwrapped) {
+        return known(chosen.reader.format, Confidence::Certain);
+    }
+
+    let text = (!is_plain_json(&extracted)).then(|| source.text());
+    if let Some(plan) = text.and_then(|text| read_any_text(text, ReadOptions::default())) {
         known(plan.format, Confidence::Likely)
-    } else if let Some((hint, _)) = first_hint(&documents) {
+    } else if let Some((hint, _)) = first_hint(&unwrapped) {
         let pairable = matches!(&documents[..], [only] if is_export(only) || is_state(Cursor::root(only)));
         DetectedFormat { pairable: pairable.then_some(true), ..hint.detected(Confidence::Certain) }
-    } else if let Some(plan) = read_text(source.text()) {
+    } else if let Some(plan) = text.and_then(read_text) {
         known(plan.format, Confidence::Likely)
     } else {
-        detect::text_hint(source.text()).map_or_else(unknown, |hint| hint.detected(Confidence::Likely))
+        text.and_then(detect::text_hint).map_or_else(unknown, |hint| hint.detected(Confidence::Likely))
     }
 }
 
@@ -213,7 +219,7 @@ fn without_documents(extracted: ExtractedDocuments, options: ReadOptions) -> Res
         return Ok(plan);
     }
 
-    let hint = first_hint(&extracted.documents);
+    let hint = first_hint(&unwrap_plans(&extracted.documents));
     if let (None, Some(mut plan)) = (hint, read_text(extracted.source.text())) {
         let (_, unread) = unread::scan(&extracted, None, &plan.changes);
         plan.problems.extend(unread.into_iter().map(|problem| Problem { span: None, ..problem }));

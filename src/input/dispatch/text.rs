@@ -1,6 +1,6 @@
 //! Chooses and runs a text reader, then searches the lines that it did not claim for other plans.
 
-use super::choose::choose;
+use super::choose::{choose, unwrap_plans};
 use super::unread;
 use crate::model::ResourceChange;
 use crate::schema::{Confidence, FactLookup};
@@ -142,7 +142,8 @@ fn scan(lines: &[&LogLine], known: &[ResourceChange], limits: Limits) -> Option<
     }
 
     let extracted = extract_documents(text, limits);
-    if choose(&extracted.source, &extracted.documents).is_some_and(|chosen| !chosen.is_log_line) {
+    let chosen = choose(&extracted.source, &unwrap_plans(&extracted.documents));
+    if chosen.is_some_and(|chosen| !chosen.is_log_line) {
         return None;
     }
 

@@ -11,6 +11,9 @@ use json_diff::json::{self, Limits};
 use std::borrow::Cow;
 use std::cell::Cell;
 
+/// How a line starts that wraps a tool's output in a JSON record.
+pub const RECORD_STARTS: [&str; 2] = ["{\"time\"", "{\"level\""];
+
 /// The output of one run, such as a Terragrunt unit.
 pub struct LogStream<'t> {
     pub name: Option<String>,
@@ -245,7 +248,7 @@ fn key_value_record(line: &str) -> Option<(Option<&str>, &str)> {
 
 /// Terragrunt's `{"time": …, "level": "stdout", "working-dir": "./unit", "msg": "text"}`.
 fn json_record(line: &str) -> Option<(Option<String>, String)> {
-    if !line.starts_with("{\"time\"") && !line.starts_with("{\"level\"") {
+    if !RECORD_STARTS.iter().any(|start| line.starts_with(start)) {
         return None;
     }
     let document = json::read(line.into(), Limits::default()).ok()?;
