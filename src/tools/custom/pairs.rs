@@ -105,6 +105,8 @@ fn read_pair(builder: &mut PlanBuilder, pair: Cursor) {
         is_stateful,
         old_object,
         is_removal_requested,
+        // A list does not say why an entry is deleted: the tool may be destroying the whole stack.
+        delete_event: None,
         unknown: Rc::new(unknown(builder, &properties)),
         values: if is_misstated_removal || has_only_action {
             ChangeValues::None
