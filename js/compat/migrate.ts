@@ -9,6 +9,7 @@ import type { Diagnostic, Finding, Group, Stack, Summary } from "../generated/ty
 import { type Difference, differencesOf } from "../model/differences.js";
 import { assumedImpact, NO_IMPACT } from "../model/impact.js";
 import type { ComparedResource, PlainPlan, PlainReport, PlanCause, Resource } from "../model/report.js";
+import { shortAddress } from "../text/names.js";
 import { actionCounts } from "./aliases.js";
 import { rootCauses } from "./causes.js";
 import { deriveExplanations, findingReallyChanges, pairReallyChanges } from "./derive.js";
@@ -164,7 +165,8 @@ function isLegacy(resource: object): boolean {
 
 function migrateFields(stored: AliasedResource, path: string): Resource {
   if (isLive(stored)) return stored;
-  const resource = withImpact({ ...withDefaultFields({}), ...migrateLegacyFields(stored, path) }, path);
+  const defaults = { ...withDefaultFields({}), isDefaultProvider: wasDefaultProvider(stored) };
+  const resource = withImpact({ ...defaults, ...migrateLegacyFields(stored, path) }, path);
   return {
     ...resource,
     fixes: upgradeFixes(
@@ -173,6 +175,10 @@ function migrateFields(stored: AliasedResource, path: string): Resource {
     ),
   };
 }
+
+/** Reports from before `isDefaultProvider` went by the address, and keep the totals that they had. */
+const wasDefaultProvider = ({ address }: AliasedResource): boolean =>
+  /^pulumi:providers:[^:$]+::default(?:_\d\S*)?$/.test(shortAddress(String(address)));
 
 function withImpact(resource: Resource, path: string): Resource {
   if (resource.impact !== undefined) return resource;

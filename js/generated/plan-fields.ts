@@ -3,7 +3,7 @@
 import type { PlanFields } from "./types.js";
 
 /** The fields that the core returns in one row, in order. */
-export const FIELDS_TOGETHER = ["because", "parents", "avoidedByMoves", "securityChanges", "counterpart", "followsLatestValue", "isComponent"] as const;
+export const FIELDS_TOGETHER = ["because", "parents", "avoidedByMoves", "securityChanges", "counterpart", "followsLatestValue", "isComponent", "isDefaultProvider"] as const;
 
 /** The fields that the core returns one at a time, by position. */
 export const SEPARATE_FIELDS = ["objectName", "values", "successor", "successorRows", "accessHolders", "statementChanges", "conversation"] as const;
@@ -18,6 +18,7 @@ export function withDefaultFields<Target extends object>(target: Target): Target
   fields.counterpart = null;
   fields.followsLatestValue = false;
   fields.isComponent = false;
+  fields.isDefaultProvider = false;
   fields.objectName = null;
   fields.values = [];
   fields.successor = null;

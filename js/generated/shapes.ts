@@ -72,7 +72,7 @@ export const SHAPES = {
   PairTool: "enum",
   PlanCauseFields: { kind: "PlanCauseKind", sources: "Array<EditSource>", probable: "boolean", path: "string | null", old: "string | null", new: "string | null", forces: "Array<number>", affects: "Array<number>", creates: "Array<number>", reads: "Array<number>", pending: "Array<number>", inserted: "Array<InsertedElement> | undefined", shifted: "Array<ShiftedElement> | undefined" },
   PlanCauseKind: "enum",
-  PlanFields: { because: "Array<Because>", parents: "Array<Link>", avoidedByMoves: "boolean", securityChanges: "Array<SecurityChange>", counterpart: "Counterpart | null", followsLatestValue: "boolean", isComponent: "boolean", objectName: "string | null", values: "Array<AttributeValue>", successor: "number | null", successorRows: "Array<DiffRow> | null", accessHolders: "Array<AccessHolder>", statementChanges: "Array<StatementChange>", conversation: "Array<ProviderCall>" },
+  PlanFields: { because: "Array<Because>", parents: "Array<Link>", avoidedByMoves: "boolean", securityChanges: "Array<SecurityChange>", counterpart: "Counterpart | null", followsLatestValue: "boolean", isComponent: "boolean", isDefaultProvider: "boolean", objectName: "string | null", values: "Array<AttributeValue>", successor: "number | null", successorRows: "Array<DiffRow> | null", accessHolders: "Array<AccessHolder>", statementChanges: "Array<StatementChange>", conversation: "Array<ProviderCall>" },
   Position: { offset: "number", line: "number", column: "number" },
   PredictedVerdict: "enum",
   Prediction: { verdict: "PredictedVerdict", action: "Action", atLeast: "Action", certainty: "Certainty", paths: "Array<string>", isAssumed: "boolean" },

@@ -1301,6 +1301,10 @@ followsLatestValue: boolean,
  */
 isComponent: boolean, 
 /**
+ * Whether a changed resource is a provider that Pulumi has created itself. Totals leave it out, as Pulumi's do.
+ */
+isDefaultProvider: boolean, 
+/**
  * The object's name attribute, such as a database's identifier. Null if it has none, is masked or does not change.
  */
 objectName: string | null, 

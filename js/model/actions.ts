@@ -1,7 +1,6 @@
 // Predicates over the planned action on a resource.
 
 import type { Event, Happens } from "../generated/types.js";
-import { isDefaultProvider } from "../text/names.js";
 import type { PlainPlan, Resource } from "./report.js";
 
 /** Returns the planned action or, if the input has none, the action that the values imply. */
@@ -54,8 +53,8 @@ export function isQuestion(plan: PlainPlan): boolean {
 }
 
 /** Whether a resource exists only in the tool's state: a Pulumi component, stack or default provider. */
-export const hasNoCloudObject = ({ isComponent, address }: Resource): boolean =>
-  isComponent || isDefaultProvider(address);
+export const hasNoCloudObject = ({ isComponent, isDefaultProvider }: Resource): boolean =>
+  isComponent || isDefaultProvider;
 
 /** Whether the change is part of the routine way to publish an edit, as of a task definition or a Lambda version. */
 export const isRevision = ({ counterpart }: Resource): boolean => counterpart?.relation === "revision";

@@ -15,7 +15,7 @@ export const outermostModule = (address: string): string => /^module\.[^.[]+/.ex
 /** Drops the stack and project from a URN. */
 export const shortAddress = (address: string): string => address.replace(/^urn:pulumi:[^:]+::[^:]+::/, "");
 
-/** `aws:rds/instance:Instance` → `aws:rds:Instance`. Kubernetes keeps its `apps/v1`. */
+/** `aws:rds/instance:Instance` → `aws:rds:Instance`. Kubernetes keeps its `apps/v1`. The core's `table_name` does the same for diagnostics. */
 export function tableType(type: string): string {
   const [, module, file, name = ""] = /^(.+)\/([^/:]+):([^:]+)$/.exec(type) ?? [];
   return file?.toLowerCase() === name.toLowerCase() ? `${module}:${name}` : type;
@@ -32,10 +32,6 @@ export function tableName(address: string): string | undefined {
   if (types === undefined) return undefined;
   return `${tableType(types.slice(types.lastIndexOf("$") + 1))} ${name}`;
 }
-
-/** Whether Pulumi has created this provider itself, for the resources that name none. */
-export const isDefaultProvider = (address: string): boolean =>
-  /^pulumi:providers:[^:$]+::default(?:_\d\S*)?$/.test(shortAddress(address));
 
 /** Reduces `Vpc8378EB38 [Shop/Vpc/Resource]` to its construct path, `Shop/Vpc`. Other names stay as they are. */
 export const compactName = (name: string): string => name.replace(/^[\w*]+ \[(.+?)(?:\/Resource)?\]$/, "$1");

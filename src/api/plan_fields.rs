@@ -77,6 +77,9 @@ plan_fields! {
         follows_latest_value(follows_latest_value): bool = ReviewedPlan::follows_latest_value;
         /// Whether a changed resource only groups others, as a Pulumi component or stack does. It has no cloud object.
         is_component(is_component): bool = |plan, id| plan.change(id).is_some_and(|change| change.is_component);
+        /// Whether a changed resource is a provider that Pulumi has created itself. Totals leave it out, as Pulumi's do.
+        is_default_provider(is_default_provider): bool =
+            |plan, id| plan.change(id).is_some_and(|change| (change.tool.is_default_provider)(&change.address));
     }
     separate {
         /// The object's name attribute, such as a database's identifier. Null if it has none, is masked or does not change.

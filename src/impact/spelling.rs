@@ -2,6 +2,8 @@
 
 /// Whether a key spells a Terraform attribute name. Bridged providers write `column_family` as `columnFamilies`, and Kafka writes
 /// `retention_ms` as `retention.ms`.
+///
+/// It is looser than `fold_name` on purpose: within one catalog entry, a missed setting costs more than a wrong match.
 pub fn is_same_name(key: &str, name: &str) -> bool {
     let initial = |text: &str| text.bytes().next().map(|byte| byte.to_ascii_lowercase());
     key == name || (initial(key) == initial(name) && letters(key).eq(letters(name)))

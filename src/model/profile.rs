@@ -52,6 +52,8 @@ pub struct ToolProfile {
     pub access_role: fn(&str) -> Option<AccessRole>,
     /// The type prefix of providers, if they are resources of the plan.
     pub provider_type: Option<&'static str>,
+    /// Whether the tool has created the provider at this address itself, for the resources that name none.
+    pub is_default_provider: fn(&str) -> bool,
     /// Whether a value of a created or destroyed resource only serves the tool. It gets the address, all values and the value's path.
     pub is_bookkeeping: fn(&str, Cursor, &Path) -> bool,
     /// The provider settings that select where its resources are, such as the region.
@@ -93,6 +95,7 @@ impl ToolProfile {
         mark_row: |_, _| None,
         access_role: |_| None,
         provider_type: None,
+        is_default_provider: |_| false,
         is_bookkeeping: |_, _, _| false,
         provider_targets: &[],
         public_parameter: None,

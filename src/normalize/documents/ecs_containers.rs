@@ -1,7 +1,7 @@
 //! Normalizes ECS container definitions.
 
 use super::form;
-use json_diff::json::{Document, NodeId, NodeKind};
+use json_diff::json::{Document, NodeId, NodeKind, is_number};
 use json_diff::pulumi_value;
 
 /// Sorts containers, variables and secrets by name, and removes defaults. Other lists (commands, mounts, ports) keep
@@ -19,19 +19,23 @@ pub fn canonical_in_awsvpc(document: &Document, containers: NodeId) -> Option<St
 const TASK_PARAMETERS: [&str; 6] =
     ["executionRoleArn", "family", "networkMode", "requiresCompatibilities", "taskRoleArn", "volumes"];
 
-const HEALTH_CHECK_DEFAULTS: [(&str, &str); 3] = [("interval", "30"), ("retries", "3"), ("timeout", "5")];
+/// What ECS fills in for an omitted member of a container, by its path without indexes.
+const DEFAULTS: [(&[&str], &str); 7] = [
+    (&["cpu"], "0"),
+    (&["essential"], "true"),
+    (&["healthCheck", "interval"], "30"),
+    (&["healthCheck", "retries"], "3"),
+    (&["healthCheck", "timeout"], "5"),
+    (&["portMappings", "hostPort"], "0"),
+    (&["portMappings", "protocol"], "\"tcp\""),
+];
 
 /// Whether omitting a member of a container is the same as setting it to `json`. `keys` is its path without indexes.
-pub fn is_container_default(keys: &[&str], json: &str, is_awsvpc: bool) -> bool {
-    match *keys {
-        ["cpu"] => json == "0",
-        ["essential"] => json == "true",
-        ["healthCheck", key] => HEALTH_CHECK_DEFAULTS.contains(&(key, json)),
-        ["portMappings", "protocol"] => json == "\"tcp\"",
-        // In this mode, ECS accepts no host port but the container's.
-        ["portMappings", "hostPort"] => is_awsvpc || json == "0",
-        _ => false,
-    }
+pub fn is_container_default(keys: &[&str], json: &str) -> bool {
+    let is_same = |default: &str| {
+        json == default || (is_number(json) && is_number(default) && pulumi_value::same_number(json, default))
+    };
+    DEFAULTS.iter().any(|(path, default)| *path == keys && is_same(default))
 }
 
 fn container_list(document: &Document, containers: NodeId, is_awsvpc: bool) -> Option<String> {
@@ -45,22 +49,16 @@ fn container(document: &Document, container: NodeId, is_awsvpc: bool) -> String 
         let is_list = document.kind(value) == NodeKind::List;
         match key {
             _ if is_unset(document, value) || TASK_PARAMETERS.contains(&key) => None,
-            "cpu" if is_zero(document, value) => None,
-            "essential" if document.kind(value) == NodeKind::True => None,
             "environment" | "secrets" if is_list => Some(form::by_name(document, value, &set_members)),
             "healthCheck" if document.kind(value) == NodeKind::Map => Some(health_check(document, value)),
             "portMappings" if is_list => Some(form::list(&form::elements(document, value, &port_mapping))),
-            _ => Some(set_members(document, value)),
+            _ => unless_default(document, &[key], value),
         }
     })
 }
 
 fn health_check(document: &Document, check: NodeId) -> String {
-    form::map(document, check, &|key, value| {
-        let text = set_members(document, value);
-        let is_default = is_unset(document, value) || HEALTH_CHECK_DEFAULTS.contains(&(key, &text));
-        (!is_default).then_some(text)
-    })
+    form::map(document, check, &|key, value| unless_default(document, &["healthCheck", key], value))
 }
 
 fn port_mapping(document: &Document, mapping: NodeId, is_awsvpc: bool) -> String {
@@ -69,12 +67,15 @@ fn port_mapping(document: &Document, mapping: NodeId, is_awsvpc: bool) -> String
     }
     let container_port = document.member(mapping, "containerPort").map(|port| form::exact(document, port));
     form::map(document, mapping, &|key, value| match key {
-        _ if is_unset(document, value) => None,
-        "hostPort" if is_zero(document, value) => None,
         "hostPort" if is_awsvpc && container_port == Some(form::exact(document, value)) => None,
-        "protocol" if document.kind(value) == NodeKind::String && document.is(value, "tcp") => None,
-        _ => Some(set_members(document, value)),
+        _ => unless_default(document, &["portMappings", key], value),
     })
+}
+
+/// Serializes the member at `keys`, unless it is unset or has its default.
+fn unless_default(document: &Document, keys: &[&str], value: NodeId) -> Option<String> {
+    let text = set_members(document, value);
+    (!is_unset(document, value) && !is_container_default(keys, &text)).then_some(text)
 }
 
 /// Serializes a value without unset members.
@@ -95,10 +96,6 @@ fn is_unset(document: &Document, value: NodeId) -> bool {
         NodeKind::List => document.len(value) == 0,
         _ => false,
     }
-}
-
-fn is_zero(document: &Document, value: NodeId) -> bool {
-    document.kind(value) == NodeKind::Number && pulumi_value::same_number(document.raw(value), "0")
 }
 
 #[cfg(test)]

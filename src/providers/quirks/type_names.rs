@@ -2,6 +2,7 @@
 
 use super::names::matches_glob;
 use serde::Deserialize;
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
@@ -66,13 +67,20 @@ pub fn fold_type(name: &str) -> String {
         .map_or_else(|| name.to_owned(), |(provider, rest)| format!("{provider}_{}", rest.replace('_', "")))
 }
 
+/// The spelling by which Pulumi types are matched: `aws:rds/instance:Instance` is `aws:rds:Instance`. It also drops the version
+/// from `kubernetes:apps/v1:Deployment`, which `table_name` keeps for display.
+pub fn short_type(token: &str) -> Cow<'_, str> {
+    let parts = token.rsplit_once(':').and_then(|(module, name)| Some((module.split_once('/')?.0, name)));
+    parts.map_or(Cow::Borrowed(token), |(module, name)| Cow::Owned(format!("{module}:{name}")))
+}
+
 /// For `aws:s3/bucket:Bucket`, returns `aws:s3:Bucket`, `aws_s3bucket` and whether the package is native.
 fn parse_token(naming: &TokenNaming, token: &str) -> Option<(String, String, bool)> {
+    let token = short_type(token);
     let [package, module, name] = token.split(':').filter(|part| !part.is_empty()).collect::<Vec<_>>()[..]
     else {
         return None;
     };
-    let module = module.split('/').next()?;
     let scope = format!("{package}:{module}");
     let provider = naming.packages.get(package).map_or(package, String::as_str);
     // Terraform names do not repeat the provider or module: `random:index:RandomId`, `azure:keyvault:KeyVault`.

@@ -32,5 +32,8 @@ fn is_default_row(row: &DiffRow, is_awsvpc: bool) -> Option<bool> {
 
     // The first key is the attribute.
     let inside: Vec<&str> = path.keys().skip(1).collect();
-    Some(is_container_default(&inside, value.text.as_deref()?, is_awsvpc))
+    let json = value.text.as_deref()?;
+    // The normalizer compares it with the container's port, which a row lacks. In this mode, ECS accepts no other.
+    let is_container_port = is_awsvpc && inside == ["portMappings", "hostPort"];
+    Some(is_container_port || is_container_default(&inside, json))
 }

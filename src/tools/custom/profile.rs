@@ -9,6 +9,7 @@ pub static PROFILE: ToolProfile = ToolProfile {
     // A list may name its resources by URN.
     parse_address: urn::place,
     computed_parts: urn::computed_parts,
+    is_default_provider: urn::is_default_provider,
     references: ReferenceDetail::Resource,
     cascades_silently: false,
     borrows_types: true,

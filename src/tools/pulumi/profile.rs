@@ -25,6 +25,7 @@ pub static PROFILE: ToolProfile = ToolProfile {
     prints_state_changes: true,
     mark_row: super::marks::mark_row,
     provider_type: Some(PROVIDER_TYPE),
+    is_default_provider: urn::is_default_provider,
     provider_targets: &[
         "region",
         "project",

@@ -1,5 +1,6 @@
 //! Parses URNs: `urn:pulumi:STACK::PROJECT::PARENT$TYPE::NAME`.
 
+use super::profile::PROVIDER_TYPE;
 use crate::model::{Place, ProviderChange};
 use crate::schema::AddressMove;
 use json_diff::json;
@@ -12,6 +13,8 @@ pub fn fields(urn: &str) -> Option<[&str; 4]> {
 }
 
 /// A resource as Pulumi's table names it: `aws:lambda/function:Function` and `mailer` give `aws:lambda:Function mailer`.
+///
+/// It names resources in diagnostics. `tableType` in `js/text/names.ts` does the same for views, which also show saved reports.
 pub fn table_name(r#type: &str, name: &str) -> String {
     let short_type = r#type.rsplit_once(':').and_then(|(module, class)| {
         let (module, file) = module.rsplit_once('/')?;
@@ -59,8 +62,15 @@ pub fn provider_in(reference: &str) -> Option<String> {
     reference.rsplit_once("::").map(|(urn, _)| urn.to_owned())
 }
 
-/// Whether a provider was created by the engine. Its name ends with the version, as in `default_6_0_2`.
-fn is_default_provider(name: &str) -> bool {
+/// Whether the engine created the provider at an address, for the resources that name none.
+pub fn is_default_provider(address: &str) -> bool {
+    let types = fields(address).map_or(address, |[_, _, types, _]| types);
+    let Place { module, name, .. } = place(address);
+    types.starts_with(PROVIDER_TYPE) && module.is_empty() && is_default_name(&name)
+}
+
+/// The engine's name for a provider ends with the version, as in `default_6_0_2`.
+fn is_default_name(name: &str) -> bool {
     name == "default" || name.strip_prefix("default_").is_some_and(|rest| rest.starts_with(char::is_numeric))
 }
 
@@ -72,7 +82,7 @@ pub fn provider_change(old: &str, new: &str) -> ProviderChange {
     let names = AddressMove { from: place(&old).name, to: place(&new).name };
     if old == new {
         ProviderChange::Replacement
-    } else if is_default_provider(&names.from) && is_default_provider(&names.to) {
+    } else if is_default_name(&names.from) && is_default_name(&names.to) {
         ProviderChange::Upgrade(names)
     } else {
         ProviderChange::Switch(names)

@@ -213,6 +213,7 @@ function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan
     counterpart: counterpart && { ...counterpart, address: names.address(counterpart.address) },
     followsLatestValue: resource.followsLatestValue,
     isComponent: resource.isComponent,
+    isDefaultProvider: resource.isDefaultProvider,
     accessHolders: [],
     statementChanges: [],
     securityChanges: resource.securityChanges.map(({ path, mayWeaken, isNew }) => ({

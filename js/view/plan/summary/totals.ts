@@ -4,7 +4,6 @@ import { happensTo, hasAction, isDeclared, isPast, isRevision, isRoutine } from 
 import type { PlainPlan, Resource } from "../../../model/report.js";
 import { isEditedRead } from "../../../model/rows.js";
 import { groupBy, sumBy } from "../../../text/collections.js";
-import { isDefaultProvider } from "../../../text/names.js";
 import { pluralize } from "../../../text/strings.js";
 import type { ActionTotal } from "../../types.js";
 import { actionTerms, onlyLeftState, revisionLabel, routineNoun } from "../resource/labels.js";
@@ -18,7 +17,7 @@ function countKinds(resources: readonly Resource[]): { definite: KindCounts; pos
   const definite: KindCounts = new Map();
   const possible: KindCounts = new Map();
 
-  for (const resource of resources.filter(({ address }) => !isDefaultProvider(address))) {
+  for (const resource of resources.filter(({ isDefaultProvider }) => !isDefaultProvider)) {
     const add = (kind: ActionTotal["kind"], counts = definite) => {
       const counted = counts.get(kind) ?? [];
       counted.push(resource);
@@ -111,7 +110,7 @@ export function otherChanges({
   stacks,
   diagnostics,
 }: Pick<PlainPlan, "resources" | "outputs" | "drift" | "stacks" | "diagnostics">): string[] {
-  const providers = resources.filter((each) => isDefaultProvider(each.address) && hasAction(each)).length;
+  const providers = resources.filter((each) => each.isDefaultProvider && hasAction(each)).length;
   const protections = sumBy(stacks, ({ removedProtections = [] }) => removedProtections.length);
   const reads = resources.filter(isEditedRead).length;
   const changed = outputs.filter(hasAction).length;

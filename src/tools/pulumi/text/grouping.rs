@@ -4,6 +4,7 @@ use super::heading::TextStep;
 use super::line::MarkedLine;
 use super::properties::marked_key;
 use super::run::TextRun;
+use crate::providers::quirks::short_type;
 use crate::schema::Action;
 use crate::tools::pulumi::step::StepRole;
 use indexmap::IndexMap;
@@ -168,10 +169,4 @@ fn group_by<'r, 't>(
         groups.entry(key(index, step)).or_default().push(step);
     }
     groups.into_values().map(StepGroup).collect()
-}
-
-/// Rows shorten `aws:rds/instance:Instance` to `aws:rds:Instance`.
-fn short_type(r#type: &str) -> (&str, &str) {
-    let (module, name) = r#type.rsplit_once(':').unwrap_or(("", r#type));
-    (module.split('/').next().unwrap_or(module), name)
 }
