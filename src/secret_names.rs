@@ -2,6 +2,7 @@
 
 use crate::memo::TextMemo;
 use crate::model::ATTRIBUTES;
+use crate::providers::assets::is_asset_hash;
 use crate::syntax::cursor::Cursor;
 use json_diff::diagnostic::Span;
 use json_diff::json::{Document, NodeId, NodeKind};
@@ -319,9 +320,7 @@ fn is_plain_setting(value: &str) -> bool {
 /// The object key of a CDK asset: the SHA-256 hash of a file, and its extension.
 fn is_asset_key(value: &str) -> bool {
     value.split_once('.').is_some_and(|(hash, extension)| {
-        hash.len() == 64
-            && hash.bytes().all(|byte| byte.is_ascii_hexdigit())
-            && is_in("jar js json py sh yaml zip", extension)
+        is_asset_hash(hash) && is_in("jar js json py sh yaml zip", extension)
     })
 }
 

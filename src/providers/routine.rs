@@ -1,5 +1,6 @@
 //! The types whose replacement is the routine way to deploy code. `RoutineType` is the schema of `data/impact/routine.json`.
 
+use super::quirks::{fold_name, short_type};
 use crate::syntax::cursor::Cursor;
 use json_diff::json::NodeKind;
 use serde::Deserialize;
@@ -38,7 +39,8 @@ pub struct RoutineType {
 
 impl RoutineType {
     pub fn of(name: &str) -> Option<&'static RoutineType> {
-        TYPES.iter().find(|each| each.types.iter().any(|listed| is_same_type(name, listed)))
+        let name = short_type(name);
+        TYPES.iter().find(|each| each.types.iter().any(|listed| *listed == name))
     }
 
     pub fn is_version(name: &str) -> bool {
@@ -47,8 +49,8 @@ impl RoutineType {
 
     /// Whether an object with another value for this attribute is no revision.
     pub fn names_series(&self, attribute: &str) -> bool {
-        is_same_attribute(attribute, "region")
-            || self.series.iter().any(|name| is_same_attribute(attribute, name))
+        let attribute = fold_name(attribute);
+        attribute == "region" || self.series.iter().any(|name| fold_name(name) == attribute)
     }
 
     pub fn can_be_shared(&self) -> bool {
@@ -56,7 +58,8 @@ impl RoutineType {
     }
 
     pub fn is_shared_by(&self, other_type: &str) -> bool {
-        self.shared_by.iter().any(|listed| is_same_type(other_type, listed))
+        let other_type = short_type(other_type);
+        self.shared_by.iter().any(|listed| *listed == other_type)
     }
 }
 
@@ -68,21 +71,9 @@ pub fn version_stem(address: &str) -> Option<&str> {
 
 /// The value of an attribute in any tool's spelling, unless it is null or an empty string.
 pub fn set_attribute<'d>(resource: Cursor<'d>, name: &str) -> Option<Cursor<'d>> {
-    let (_, value) = resource.members().find(|(key, _)| is_same_attribute(key, name))?;
+    let name = fold_name(name);
+    let (_, value) = resource.members().find(|(key, _)| fold_name(key) == name)?;
     (value.kind() != NodeKind::Null && value.json() != "\"\"").then_some(value)
-}
-
-/// `aws:ecs/taskDefinition:TaskDefinition` is listed as `aws:ecs:TaskDefinition`.
-fn is_same_type(name: &str, listed: &str) -> bool {
-    let Some((module, rest)) = name.split_once('/') else { return name == listed };
-    let resource = rest.find(':').map(|start| &rest[start..]);
-    resource.is_some() && listed.strip_prefix(module) == resource
-}
-
-/// `layer_name`, `layerName` and `LayerName` are one attribute.
-fn is_same_attribute(key: &str, name: &str) -> bool {
-    let letters = |text: &str| text.replace('_', "").to_ascii_lowercase();
-    letters(key) == letters(name)
 }
 
 #[cfg(test)]

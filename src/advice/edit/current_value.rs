@@ -2,6 +2,7 @@
 
 use crate::model::{ATTRIBUTES, ResourceChange, is_zero};
 use crate::plan::{KnownValue, is_derived};
+use crate::providers::assets::is_asset_hash;
 use crate::report::ReviewedResource;
 use json_diff::json::NodeKind;
 use json_diff::path::{Path, Step};
@@ -10,7 +11,6 @@ use json_diff::pulumi_value;
 /// The longest value to copy into a snippet, in bytes.
 const MAX_VALUE_LENGTH: usize = 10_000;
 const MAX_INLINE_LENGTH: usize = 200;
-const SHA256_DIGITS: usize = 64;
 
 /// Returns the current value as JSON, unless it is sensitive, inexact, too long or already configured.
 pub fn current_value(change: &ResourceChange, reviewed: &ReviewedResource, path: &Path) -> Option<String> {
@@ -76,8 +76,7 @@ pub fn is_digest(json: &str) -> bool {
 /// Whether a value is named after the SHA-256 hash of some content, as an asset is. An image digest is an ordinary value.
 pub fn is_asset_name(json: &str) -> bool {
     let name = json.trim_matches('"').rsplit('/').next().unwrap_or_default();
-    name.split('.')
-        .any(|part| part.len() == SHA256_DIGITS && part.bytes().all(|byte| byte.is_ascii_hexdigit()))
+    name.split('.').any(is_asset_hash)
 }
 
 /// Whether an old `""` stands for an argument that was not set. State records it that way, but providers may reject it as input.

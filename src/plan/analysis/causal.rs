@@ -1,15 +1,14 @@
 //! Selects the differences that cause a resource's action.
 
 use crate::model::{ATTRIBUTES, ConfigSyntax, ProviderChange, ResourceChange};
+use crate::providers::facts::kubernetes::is_autonamed;
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Action, Cause, ChangeKind, Classification};
 use crate::syntax::cursor::Cursor;
-use json_diff::json::Document;
 use json_diff::path::{Path, Step};
 use json_diff::path_set::PatternSet;
 use json_diff::sort::{Gather, Order};
 use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
 
 /// The differences that force replacement, or else all that are not consequences of another, most significant first.
 pub fn causal_differences(
@@ -86,7 +85,7 @@ fn drop_non_forcing(
 
 /// Whether both values are the resource's name with a random suffix. Every replacement generates a new one, so it is no cause.
 fn is_regenerated_name(change: &ResourceChange, reviewed: &ReviewedResource, path: &Path) -> bool {
-    if is_autonamed(reviewed, path) {
+    if is_generated_object_name(reviewed, path) {
         return true;
     }
 
@@ -136,11 +135,8 @@ fn drop_derived_copies(differences: &mut Vec<AssessedDifference>) {
 }
 
 /// Whether a path is the name of a Kubernetes object that Pulumi names itself, before and after the change.
-fn is_autonamed(reviewed: &ReviewedResource, path: &Path) -> bool {
-    let has_mark = |side: &&Rc<Document>| {
-        let annotations = Cursor::root(side).get("metadata").and_then(|metadata| metadata.get("annotations"));
-        annotations.is_some_and(|annotations| annotations.has("pulumi.com/autonamed"))
-    };
+fn is_generated_object_name(reviewed: &ReviewedResource, path: &Path) -> bool {
+    let sides = [&reviewed.documents.old, &reviewed.documents.new];
     path.to_string() == "metadata.name"
-        && [&reviewed.documents.old, &reviewed.documents.new].iter().all(has_mark)
+        && sides.iter().all(|side| Cursor::root(side).get("metadata").is_some_and(is_autonamed))
 }

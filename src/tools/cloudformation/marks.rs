@@ -1,10 +1,9 @@
 //! Recognizes the rows that the CDK causes: a new asset hash, and its own metadata.
 
 use super::bookkeeping::is_cdk_metadata;
+use crate::providers::assets::{ASSET_HASH_DIGITS, is_asset_hash};
 use crate::schema::{Classification, DiffRow, RowMark, ShownValue};
 use serde_json::{Map, Value};
-
-const HASH_DIGITS: usize = 64;
 
 /// Reports show this many digits of an asset hash.
 const SHOWN_DIGITS: usize = 8;
@@ -48,10 +47,9 @@ fn text_of(value: Option<&ShownValue>) -> Option<&str> {
 fn asset_hash(json: &str) -> Option<&str> {
     let starts = json.match_indices(['"', '/', ':']).map(|(index, _)| index + 1);
     starts.into_iter().find_map(|start| {
-        let hash = json.get(start..start + HASH_DIGITS)?;
-        let is_hash = hash.bytes().all(|digit| matches!(digit, b'0'..=b'9' | b'a'..=b'f'));
-        let (before, after) = (&json[..start], &json[start + HASH_DIGITS..]);
-        (is_hash && (is_object_key(before, after) || is_image_tag(before, after))).then_some(hash)
+        let hash = json.get(start..start + ASSET_HASH_DIGITS)?;
+        let (before, after) = (&json[..start], &json[start + ASSET_HASH_DIGITS..]);
+        (is_asset_hash(hash) && (is_object_key(before, after) || is_image_tag(before, after))).then_some(hash)
     })
 }
 

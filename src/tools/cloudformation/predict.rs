@@ -7,6 +7,7 @@ use super::profile::{REMOVED, TYPE_CHANGE};
 use super::schemas::{SchemaTable, TypeSchema};
 use super::transition::{CONDITION, DELETION_POLICY, Definition, REPLACE_POLICY, Transition, Transitions};
 use super::value::{Expr, Fields};
+use crate::providers::assets::{ASSET_HASH_DIGITS, is_asset_hash};
 use crate::schema::Action;
 
 /// The stack's settings that affect a prediction.
@@ -138,12 +139,11 @@ pub fn replacement(
 
 /// Removes the content hashes of CDK assets from all text.
 fn without_hashes(value: &Expr) -> Expr {
-    const HASH_LENGTH: usize = 64;
     let is_delimiter = |each: char| !each.is_ascii_hexdigit();
     value.rewrite(&|inner| {
         let Expr::Text(text) = inner else { return None };
         let words = text.split_inclusive(is_delimiter).map(|word| {
-            if word.trim_end_matches(is_delimiter).len() == HASH_LENGTH { &word[HASH_LENGTH..] } else { word }
+            if is_asset_hash(word.trim_end_matches(is_delimiter)) { &word[ASSET_HASH_DIGITS..] } else { word }
         });
         Some(Expr::Text(words.collect()))
     })

@@ -11,6 +11,9 @@ static ADDED: LazyLock<serde_json::Value> = LazyLock::new(|| {
         .expect("embedded data is valid")
 });
 
+/// The annotation of an object whose name Pulumi made up.
+const AUTONAMED: &str = "pulumi.com/autonamed";
+
 pub fn add_metadata(added: &mut AddedValues, object: Field) {
     let metadata = object.key("metadata");
     for metadata in [metadata, object.at("spec.template.metadata")] {
@@ -45,13 +48,17 @@ pub fn may_be_from_controller(live: Cursor, path: &Path) -> bool {
     AddedValues::new(Field { live: Some(live), manifest: None }).was_applied("finalizers") != Some(true)
 }
 
+/// Whether Pulumi made up the name in an object's `metadata`.
+pub fn is_autonamed(metadata: Cursor) -> bool {
+    metadata.get("annotations").is_some_and(|annotations| annotations.has(AUTONAMED))
+}
+
 /// Adds a name that the server made from `generateName`, or that Pulumi made up.
 pub fn add_generated_name(added: &mut AddedValues, metadata: Field) {
-    let marker = metadata.key("annotations").key("pulumi.com/autonamed");
-    added.add_if(marker, true);
+    added.add_if(metadata.key("annotations").key(AUTONAMED), true);
     let (name, prefix) = (metadata.key("name"), metadata.key("generateName"));
     let is_generated = prefix.is_set() && name.live_text().starts_with(&prefix.text());
-    added.add_if(name, is_generated || marker.is_live());
+    added.add_if(name, is_generated || metadata.live.is_some_and(is_autonamed));
 }
 
 fn names(list: &str) -> impl Iterator<Item = &'static str> {

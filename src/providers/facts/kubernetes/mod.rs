@@ -14,7 +14,7 @@ pub use field::is_live_object;
 use field::{AddedValues, Field};
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
-pub use metadata::may_be_from_controller;
+pub use metadata::{is_autonamed, may_be_from_controller};
 
 /// The table's entry for any other kind. It covers only the metadata.
 const CUSTOM_RESOURCE: &str = "kubernetes:apiextensions.k8s.io:CustomResource";
