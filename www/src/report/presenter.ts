@@ -165,12 +165,16 @@ export class Presenter {
       ...pairSummary(resource, verdict),
       question:
         this.live?.question ?? openKeyViews(resource, {}).map((key) => ({ ...key, isComputed: false })),
-      keysWithRows: [...new Set([...rows.values()].flat().map(({ path }) => firstSegments(path, 1)))],
+      keysWithRows: [
+        ...new Set(
+          [...rows.values()].flat().flatMap(({ path }) => [firstSegments(path, 1), firstSegments(path, 2)]),
+        ),
+      ],
       coverage,
       inferred,
       candidates,
       spellings,
-      isCustom: tool === null,
+      isCustom: tool === null || inferred !== undefined,
       canCorrect,
     };
   }

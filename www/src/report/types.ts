@@ -144,7 +144,7 @@ export interface QuestionKey extends OpenKeyView {
 
 export interface PairResult extends PairVerdict, PairSummary {
   question: QuestionKey[];
-  /** The top-level keys that have a row of differences, including those beyond the loaded rows. */
+  /** The top-level keys, and their members, that have a row of differences, including those beyond the loaded rows. */
   keysWithRows: string[];
   /** Older saved reports lack it. */
   coverage: Coverage | undefined;
@@ -153,7 +153,7 @@ export interface PairResult extends PairVerdict, PairSummary {
   /** The types that fit the keys, best first. */
   candidates: string[];
   spellings: readonly ValueChange[];
-  /** Whether the user could write the provider. */
+  /** Whether the user could write the provider. An inferred type does not rule that out. */
   isCustom: boolean;
   /** Whether the fix has edits that can be applied to New. */
   canCorrect: boolean;
