@@ -22,11 +22,17 @@ pub fn is_change(value: Cursor) -> bool {
 pub fn read(input: &ExtractedDocuments, limits: Limits) -> Option<Plan> {
     let [document] = &input.documents[..] else { return None };
     let root = Cursor::root(document);
-    let is_whole = input.source.slice(input.searched).trim_start_matches('\u{feff}').trim() == root.json();
     let change = root.get("change").unwrap_or(root);
-    if !is_whole || !input.cuts.is_empty() || !input.skipped_problems.is_empty() || !is_change(change) {
+    if !is_change(change) || !input.cuts.is_empty() || !input.skipped_problems.is_empty() {
         return None;
     }
+
+    // This reads the whole input, so it comes after the test that rules out an ordinary plan.
+    let is_whole = input.source.slice(input.searched).trim_start_matches('\u{feff}').trim() == root.json();
+    if !is_whole {
+        return None;
+    }
+
     let mut builder = PlanBuilder::new(&input.source, input.mark, limits);
     builder.read_stacks(&PROFILE, &[root], |builder, root, stack| {
         builder.stacks[stack].complete = false;
