@@ -4,6 +4,7 @@ import { diffArrays } from "diff";
 import { pluralize, startOf } from "../../text/strings.js";
 import { limitOf } from "../limits.js";
 import type { DiffLine, ValueSpan, ViewOptions } from "../types.js";
+import { withWholeIdentifiers } from "./identifiers.js";
 import { ancestorLines, distanceToItemStart, isYaml, withoutValue } from "./yaml-context.js";
 
 const MAX_LINE_EDITS = 1_000;
@@ -93,7 +94,7 @@ export function diffSpans(old: string, now: string, options: ViewOptions): [Valu
       ]),
       context(old.slice(old.length - suffix)),
     ].filter(({ text }) => text !== "");
-  return [side("deleted"), side("inserted")];
+  return [withWholeIdentifiers(side("deleted")), withWholeIdentifiers(side("inserted"))];
 }
 
 /** Replaces the middle of a long text with an ellipsis. */
