@@ -21,7 +21,13 @@ import type { Truncated } from "../text/collections.js";
 import type { Surface } from "./surface.js";
 
 /** Prose with code spans. Any part can contain user input, so renderers must escape all of it. */
-export type RichText = readonly (string | { readonly code: string })[];
+export type RichText = readonly (string | CodeSpan)[];
+
+export interface CodeSpan {
+  readonly code: string;
+  /** The ID of the resource whose row the page links the span to. */
+  readonly resource?: number;
+}
 
 export type { Truncated };
 

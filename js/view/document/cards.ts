@@ -5,24 +5,33 @@ import type { Resource } from "../../model/report.js";
 import { emptyList, groupBy } from "../../text/collections.js";
 import { ACCESS_TITLE, headingOf, needsHeading, remarksOf, TABLES_TITLE } from "../captions.js";
 import { isDeep } from "../plan/change/cascade.js";
-import { groupView } from "../plan/change/change.js";
-import { isDeferredDocument } from "../plan/change/deferred-policies.js";
+import { groupAdvice, groupView } from "../plan/change/change.js";
+import { hasDataEffects } from "../plan/change/effects.js";
 import { TRACE_TITLE } from "../plan/change/trace.js";
 import type { DriftSelection } from "../plan/outline/drift.js";
 import { selectDrift } from "../plan/outline/drift.js";
 import type { ChangeOptions } from "../plan/outline/options.js";
 import type { ChangeGroup } from "../plan/outline/outline.js";
 import { membersOf } from "../plan/outline/outline.js";
-import { tableLines, traceViews } from "../plan/outline/stack-rows.js";
+import { notableReads, tableLines, traceViews } from "../plan/outline/stack-rows.js";
 import type { OutlinedStack } from "../plan/outline/stacks.js";
 import { dataRisk } from "../plan/resource/impact.js";
 import { nameList } from "../plan/resource/labels.js";
 import { mayWeaken } from "../plan/resource/security.js";
 import { code, nonEmpty, plainText, rich } from "../rich-text.js";
+import { changesAccess } from "../template/access.js";
 import type { AdviceView, CascadeView, ChangeView, RichText } from "../types.js";
 import { diffOf } from "../values/attributes.js";
 import { compareNames, type SectionNames, sectionsOf, totalsLabel } from "./contents.js";
-import { driftRow, groupSlots, outputRow, resourceRow } from "./rows.js";
+import { lazy } from "./lazy.js";
+import {
+  driftRow,
+  type GroupExplanation,
+  groupSlots,
+  outputRow,
+  type RowOptions,
+  resourceRow,
+} from "./rows.js";
 import type { CardKind, CardPart, CardView, RowSlot, RowView } from "./types.js";
 
 /** A larger graph is harder to read than the indented rows. */
@@ -40,7 +49,7 @@ export class StackCards {
   /** Empty for a short plan. */
   readonly sections: SectionNames;
 
-  readonly #options: ChangeOptions;
+  readonly #options: RowOptions;
   readonly #groups: ChangeGroup[];
   /** Groups can overlap. A resource has its row in the first group that it is a root of, or else in the first that has it. */
   readonly #roots: Set<Resource>;
@@ -54,25 +63,29 @@ export class StackCards {
   constructor(
     private readonly stack: OutlinedStack,
     private readonly index: number,
+    risksOfRow: RowOptions["risksOfRow"],
   ) {
     const { destructive, updates, others, standing } = stack.outline;
-    this.#options = stack.options;
+    this.#options = { ...stack.options, risksOfRow };
     this.#groups = [...destructive, ...updates, ...others, ...standing];
     this.#roots = new Set(this.#groups.flatMap(({ roots }) => roots));
     this.drift = selectDrift(stack, stack.options);
     this.sections = sectionsOf(stack.resources.filter((each) => hasAction(each) && !isRead(each)));
   }
 
-  /** Explains one group at a time, so that the first cards need not wait for the last. */
+  /**
+   * Places one group at a time, so that the first cards need not wait for the last. An ordinary group is explained only
+   * when one of its rows is built.
+   */
   *parts(): Generator<CardPart> {
     const { destructive } = this.stack.outline;
     const options = { ...this.#options, shownAdvice: new Map<string, string>() };
     for (const [index, group] of this.#groups.entries()) {
-      const view = groupView(group, options);
-      const isCause =
-        index < destructive.length || (needsHeading(view) && !group.roots[0].followsLatestValue);
-      if (isCause) yield this.#causePart(group, view);
-      else yield* this.#ordinaryParts(group, view);
+      const viewOf = lazy(() => groupView(group, options));
+      const isNotable = () => mayNeedHeading(group, options) && needsHeading(viewOf());
+      const isCause = index < destructive.length || (isNotable() && !group.roots[0].followsLatestValue);
+      if (isCause) yield this.#causePart(group, viewOf());
+      else yield* this.#ordinaryParts(group, viewOf);
     }
 
     // Before sections, the shared card has what stands out from them.
@@ -90,35 +103,33 @@ export class StackCards {
     );
   }
 
-  #slots(
-    resources: readonly Resource[],
-    group: ChangeGroup,
-    view: ChangeView,
-    remarks: RichText[],
-  ): RowSlot[] {
-    return groupSlots(resources, { group, view, remarks, options: this.#options }, this.#foldKeys);
+  #slots(resources: readonly Resource[], group: ChangeGroup, explain: () => GroupExplanation): RowSlot[] {
+    return groupSlots(resources, { group, options: this.#options, explain }, this.#foldKeys);
   }
 
-  *#ordinaryParts(group: ChangeGroup, view: ChangeView): Generator<CardPart> {
-    const resources = this.#claim(group, view);
-    const slots = this.#slots(resources, group, view, remarksOf({ ...view, impact: [] }, new Set()));
+  *#ordinaryParts(group: ChangeGroup, viewOf: () => ChangeView): Generator<CardPart> {
+    const resources = this.#claim(group, viewOf);
+    const slots = this.#slots(resources, group, () => {
+      const view = viewOf();
+      return { view, remarks: remarksOf({ ...view, impact: [] }, new Set()) };
+    });
 
-    if (this.#belongsInSections(group, view)) {
+    if (this.#belongsInSections(group)) {
       for (const slot of slots) this.#sectionSlots.push(slot);
     } else {
-      yield { card: this.#ordinaryCard(group, view, resources), slots };
+      yield { card: this.#ordinaryCard(group, resources), slots };
     }
   }
 
   /** Risks stay first, and dependents stay with their source. One update to many modules stays one row. */
-  #belongsInSections(group: ChangeGroup, view: ChangeView): boolean {
-    const { roots, dependents, created } = group;
-    if (!this.sections.has(roots[0]) || view.changesAccess || roots[0].followsLatestValue) return false;
+  #belongsInSections({ roots, dependents, created }: ChangeGroup): boolean {
+    const [first] = roots;
+    if (!this.sections.has(first) || changesAccess(first) || first.followsLatestValue) return false;
 
     const hasRisk = roots.some((root) => dataRisk(root) > 0 || mayWeaken(root));
     const hasFollowers = dependents.length + created.length > 0;
     const spansSections = new Set(roots.map((root) => this.sections.get(root))).size > 1;
-    const isBulkUpdate = view.action !== "create" && roots.length > MAX_UNFOLDED && spansSections;
+    const isBulkUpdate = happensTo(first).action !== "create" && roots.length > MAX_UNFOLDED && spansSections;
     return !hasRisk && !hasFollowers && !isBulkUpdate;
   }
 
@@ -134,13 +145,13 @@ export class StackCards {
   }
 
   #causePart(group: ChangeGroup, view: ChangeView): CardPart {
-    const resources = this.#claim(group, view);
+    const resources = this.#claim(group, () => view);
     const advice = cardAdvice(view);
     const isPlainRemoval =
       view.action === "delete" && view.edit === null && view.cascade === null && advice.length === 0;
     if (isPlainRemoval) {
       const card = this.#sharedCard("cause", headingOf(view), resources);
-      return { card, slots: this.#slots(resources, group, view, view.notes) };
+      return { card, slots: this.#slots(resources, group, () => ({ view, remarks: view.notes })) };
     }
 
     const card = {
@@ -151,20 +162,21 @@ export class StackCards {
       graph: graphOf(view),
       shifts: view.edit?.shifts ?? emptyList(),
     };
-    return { card, slots: this.#slots(resources, group, view, []) };
+    return { card, slots: this.#slots(resources, group, () => ({ view, remarks: [] })) };
   }
 
-  #ordinaryCard({ roots: [root] }: ChangeGroup, view: ChangeView, resources: readonly Resource[]): CardView {
+  #ordinaryCard({ roots: [root] }: ChangeGroup, resources: readonly Resource[]): CardView {
     if (root.followsLatestValue)
       return this.#sharedCard("standing", ["Possible in any deployment"], resources);
-    if (view.changesAccess) return this.#sharedCard("access", [ACCESS_TITLE], resources);
+    if (changesAccess(root)) return this.#sharedCard("access", [ACCESS_TITLE], resources);
     return this.#sharedCard("other", ["Changes"], resources);
   }
 
   /** Returns the members that get their row in this group, and records that they have one. */
-  #claim(group: ChangeGroup, view: ChangeView): Resource[] {
+  #claim(group: ChangeGroup, viewOf: () => ChangeView): Resource[] {
     const others = [...group.dependents, ...group.created].filter((each) => !this.#roots.has(each));
-    const members = new Set([...notableFirst(group.roots, view), ...others]);
+    const roots = group.roots.length === 1 ? group.roots : notableFirst(group.roots, viewOf());
+    const members = new Set([...roots, ...others]);
     const unplaced = [...members].filter((each) => !this.#placed.has(each));
 
     for (const resource of unplaced) this.#placed.add(resource);
@@ -176,8 +188,9 @@ export class StackCards {
     const { listed, counted, causing } = this.drift;
     const rest = this.stack.resources.filter((each) => !this.#placed.has(each));
     const reads = rest.filter(isRead);
+    const notable = new Set(notableReads(this.stack.outline, this.stack.resources));
 
-    const slots = (resources: Resource[], loading: RowSlot["loading"], build: typeof driftRow): RowSlot[] =>
+    const slots = (resources: Resource[], loading: RowSlot["loading"], build: typeof restingRow): RowSlot[] =>
       resources.map((resource) => ({ resource, loading, build: () => build(resource, options) }));
     return [
       { card: { ...this.#card("tables", [TABLES_TITLE]), tables: tableLines(options) }, slots: [] },
@@ -199,9 +212,13 @@ export class StackCards {
       {
         card: this.#card("reads", ["Read during apply"]),
         slots: [
-          ...slots(reads.filter(isDeferredDocument), "routine", restingRow),
           ...slots(
-            reads.filter((each) => !isDeferredDocument(each)),
+            reads.filter((each) => notable.has(each)),
+            "routine",
+            restingRow,
+          ),
+          ...slots(
+            reads.filter((each) => !notable.has(each)),
             "on-request",
             restingRow,
           ),
@@ -247,6 +264,17 @@ export class StackCards {
   }
 }
 
+/**
+ * False only if the group's view would need no heading. It builds no rows. A report refers back to advice that it has
+ * shown, so groups with advice must be explained in order, and this lets only the others wait.
+ */
+function mayNeedHeading(group: ChangeGroup, options: ChangeOptions): boolean {
+  if (group.isEdit || hasDataEffects(group)) return true;
+
+  const { shownAdvice: _, ...withoutRecord } = options;
+  return groupAdvice(group, withoutRecord).length > 0;
+}
+
 /** The steps of a migration are in the open row of their resource. A card introduces them only if it has no other advice. */
 function cardAdvice({ advice }: ChangeView): AdviceView[] {
   const isMigration = ({ when, steps, repeated }: AdviceView) =>
@@ -265,8 +293,8 @@ function cardAdvice({ advice }: ChangeView): AdviceView[] {
 const isRead = (resource: Resource): boolean => happensTo(resource).action === "read";
 
 /** The row of a resource that is read or left unchanged. */
-const restingRow = (resource: Resource, options: ChangeOptions): RowView =>
-  resourceRow(resource, { ...diffOf(resource, options), notes: [] });
+const restingRow = (resource: Resource, options: RowOptions): RowView =>
+  resourceRow(resource, { ...diffOf(resource, options), notes: [] }, options);
 
 /** Risks to data and security come first, and then the unusual values, in the terminal's order. */
 function notableFirst(roots: readonly Resource[], { members }: ChangeView): Resource[] {

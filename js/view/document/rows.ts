@@ -1,6 +1,6 @@
 // Builds one row for each resource of a group, from the changed lines that the terminal prints.
 
-import { happensTo } from "../../model/actions.js";
+import { happensTo, hasAction } from "../../model/actions.js";
 import { isLost } from "../../model/impact.js";
 import type { PlanCause, Resource } from "../../model/report.js";
 import { covers, rowsOf } from "../../model/rows.js";
@@ -19,6 +19,7 @@ import { impactText } from "../plan/resource/impact.js";
 import { displayName, objectNameOf, resourceHeading } from "../plan/resource/labels.js";
 import { mayWeaken } from "../plan/resource/security.js";
 import { shortNameOf } from "../plan/resource/short-names.js";
+import { WEAKENING_LABEL } from "../plan/summary/other-risks.js";
 import { dataRiskOf } from "../plan/summary/risks.js";
 import { code, nonEmpty, rich } from "../rich-text.js";
 import type { AttributeView, ChangeView, ResourceHeading, RichText } from "../types.js";
@@ -26,35 +27,49 @@ import { isPossibleCause } from "../values/attribute.js";
 import { diffOf } from "../values/attributes.js";
 import { hiddenCount, totalHidden } from "../values/hidden.js";
 import { displayPath } from "../values/json-format.js";
+import { lazy } from "./lazy.js";
 import type { RowPosition } from "./tree.js";
 import { treeOrder } from "./tree.js";
-import type { LinkView, RowChanges, RowSlot, RowView } from "./types.js";
+import type { LinkView, RiskLabel, RowChanges, RowSlot, RowView } from "./types.js";
 
 type ChangeReader = (resource: Resource) => RowChanges;
 
-export interface GroupContext {
-  group: ChangeGroup;
+export interface RowOptions extends ChangeOptions {
+  risksOfRow(resource: Resource): RiskLabel[];
+}
+
+/** What the rows of a group show of its view. */
+export interface GroupExplanation {
   view: ChangeView;
-  options: ChangeOptions;
   /** Sentences for the row of each root, if no card states them. */
   remarks: RichText[];
 }
 
-/** `resources` are those of the group that have no row elsewhere. */
+interface GroupContext extends GroupExplanation {
+  group: ChangeGroup;
+  options: ChangeOptions;
+}
+
+/** `resources` are those of the group that have no row elsewhere. `explain` is not called until a row is built. */
 export function groupSlots(
   resources: readonly Resource[],
-  context: GroupContext,
+  { group, options, explain }: { group: ChangeGroup; options: RowOptions; explain(): GroupExplanation },
   foldKeys: Map<string, number>,
 ): RowSlot[] {
-  const changesOf = changeReader(context);
-  return treeOrder(resources, context.group).map((position) => ({
-    resource: position.resource,
-    loading: isRoutine(position) ? "routine" : "always",
-    build: () => {
-      const row = { ...resourceRow(position.resource, changesOf(position.resource)), depth: position.depth };
-      return { ...row, ...sharingKeys(row, position, context.group, foldKeys) };
-    },
-  }));
+  const reader = lazy(() => changeReader({ group, options, ...explain() }));
+
+  return treeOrder(resources, group).map((position) => {
+    const { resource, depth } = position;
+    return {
+      resource,
+      loading: isRoutine(position) ? "routine" : "always",
+      build: () => {
+        const changesOf = reader();
+        const row = { ...resourceRow(resource, changesOf(resource), options), depth };
+        return { ...row, ...sharingKeys(row, position, group, foldKeys) };
+      },
+    };
+  });
 }
 
 function isRoutine({ resource, hasDependents }: RowPosition): boolean {
@@ -62,21 +77,25 @@ function isRoutine({ resource, hasDependents }: RowPosition): boolean {
   return ["update", "create"].includes(happensTo(resource).action);
 }
 
-export function resourceRow(resource: Resource, changes: RowChanges): RowView {
+export function resourceRow(resource: Resource, changes: RowChanges, { risksOfRow }: RowOptions): RowView {
   const heading = resourceHeading(resource);
   return {
     ...plainRow(heading, changes),
     ...objectNameOf([resource], changes.attributes),
     impact: impactText(resource),
-    mayWeaken: mayWeaken(resource),
+    risks: [...(hasAction(resource) ? [] : unlistedRisks(resource)), ...risksOfRow(resource)],
     isNotCopied: dataRiskOf(resource) === "not-copied",
     isEquivalentByRules: isLess(resource.verdict.action, heading.action),
   };
 }
 
+/** The plan's list of risks covers only its actions, so not drift or a data source. */
+const unlistedRisks = (resource: Resource): RiskLabel[] =>
+  mayWeaken(resource) ? [{ kind: "security", text: WEAKENING_LABEL }] : [];
+
 export function driftRow(resource: Resource, options: ChangeOptions): RowView {
   const view = driftView(resource, options);
-  return { ...plainRow(harmlessHeading(resource, view.label), view), mayWeaken: mayWeaken(resource) };
+  return { ...plainRow(harmlessHeading(resource, view.label), view), risks: unlistedRisks(resource) };
 }
 
 export const outputRow = (output: Resource, options: ChangeOptions): RowView =>
@@ -106,7 +125,7 @@ function plainRow(heading: ResourceHeading, { attributes, hidden, notes, links =
     notes,
     links,
     impact: [],
-    mayWeaken: false,
+    risks: [],
     isNotCopied: false,
     isEquivalentByRules: false,
     depth: 0,

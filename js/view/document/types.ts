@@ -2,6 +2,7 @@
 
 import type { Resource } from "../../model/report.js";
 import type { Truncated } from "../../text/collections.js";
+import type { RiskStatement } from "../plan/summary/risk-statement.js";
 import type {
   AdviceView,
   CascadeView,
@@ -11,6 +12,23 @@ import type {
   ShiftView,
   TraceView,
 } from "../types.js";
+
+export interface RiskListView {
+  /** The resources that the title is about. */
+  atRisk: Truncated<ResourceLink>;
+  /** "No known data loss." May be empty. */
+  assurance: RichText;
+  /** The risks that the title does not state, worst first. */
+  lines: RiskLabel[];
+}
+
+export interface ResourceLink {
+  id: number;
+  name: string;
+}
+
+/** A risk as a line below the title or in a row. */
+export type RiskLabel = Pick<RiskStatement, "kind" | "text">;
 
 export interface CardView {
   id: string;
@@ -74,7 +92,8 @@ export interface RowChanges extends Pick<ChangeView, "attributes" | "hidden" | "
 export interface RowView extends ResourceHeading, RowChanges {
   /** The effect on data or identity. May be empty. */
   impact: RichText;
-  mayWeaken: boolean;
+  /** Its other risks, worst first. */
+  risks: RiskLabel[];
   /** Whether the replacement starts without the data of the old object. */
   isNotCopied: boolean;
   /** Whether the user's rules call for less than the planned action. */

@@ -2,10 +2,12 @@
 
 import { expect, test } from "vitest";
 import { review } from "whyreplace";
+import { sourceOf } from "#package/bridge/source.js";
 import { PlanDocument } from "../../../www/src/report/document.js";
 import { configurationOf, follower, root } from "../../support/cascades.js";
 import { entriesOf } from "../../support/plan-document.js";
 import { planOf, replaced, updated } from "../../support/plans.js";
+import { deferredPolicies } from "../../support/risky-plans.js";
 
 const rules = [0, 1, 2, 3, 4].map((index) =>
   updated(
@@ -66,4 +68,29 @@ test("the batches of a long plan have each row once", () => {
 
   expect(long.overview().firstBatch.next).not.toBeNull();
   expect(entriesOf(long).map(({ row }) => row?.name)).toEqual(many.map(({ address }) => address));
+});
+
+test("the first screen of a long plan reads only the changes of its own rows", () => {
+  const many = Array.from({ length: 60 }, (_, index) =>
+    updated(`t.r${index}`, `{"a${index}": 1}`, `{"a${index}": 2}`),
+  );
+  const long = review(planOf(many));
+  const { firstBatch } = new PlanDocument(long).overview();
+
+  const read = long.resources.filter((resource) => "rows" in (sourceOf(resource).cache ?? {}));
+  expect(firstBatch.next).not.toBeNull();
+  expect(read.map(({ id }) => id)).toEqual(firstBatch.entries.map(({ id }) => id));
+});
+
+test("a data source has a row only if a comment shows it, and a search finds the others", () => {
+  const deferred = review(planOf(deferredPolicies()));
+  const [same, edited] = deferred.resources.map(({ id }) => id);
+  const withReads = new PlanDocument(deferred);
+
+  const reads = entriesOf(withReads).filter(({ filters }) => filters.includes("read"));
+  expect(reads.map(({ id, row }) => [id, row !== null])).toEqual([
+    [edited, true],
+    [same, false],
+  ]);
+  expect([...withReads.search("document s3:GetObject").keys()]).toEqual([same]);
 });

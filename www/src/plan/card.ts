@@ -53,7 +53,7 @@ export function cardView(plan: PlanController, card: LoadedCard): View {
     return html`<section class="plan-card" data-kind=${view.kind} ?hidden=${plan.isFiltered && visible.length === 0}>
       ${guard([view], () => cardHeader(plan, view))}
       ${chunksOf(folded(rows), CHUNK_ROWS).map((chunk) => chunkView(plan, chunk))}
-      ${unloadedView(plan, view, unloaded)}
+      ${unloadedView(plan, view, unloaded, rows.length > 0)}
       ${guard([view], () => [shiftsView(view.shifts), tracesView(view.traces), view.tables.map(tableView)])}
       ${guard([card], () => foldedAttributesView(rows))}
     </section>`;
@@ -123,7 +123,12 @@ function chunkView(plan: PlanController, chunk: readonly RowGroup[]): View {
   );
 }
 
-function unloadedView(plan: PlanController, { kind }: CardView, unloaded: readonly DocumentEntry[]): View {
+function unloadedView(
+  plan: PlanController,
+  { kind }: CardView,
+  unloaded: readonly DocumentEntry[],
+  hasRows: boolean,
+): View {
   const next = unloaded.slice(0, PAGE_SIZE).map(({ id }) => id);
   if (next.length === 0) return null;
 
@@ -132,7 +137,9 @@ function unloadedView(plan: PlanController, { kind }: CardView, unloaded: readon
     await plan.context.navigation.recover(`[data-id="${next[0]}"] > summary, [data-member="${next[0]}"]`);
   };
   const share = next.length < unloaded.length ? `${number(next.length)} of ` : "";
-  const label = `Show ${share}${count(unloaded.length, UNLOADED_NOUN[kind] ?? "more routine change")}`;
+  const noun = UNLOADED_NOUN[kind];
+  const total = count(unloaded.length, `${hasRows || !noun ? "more " : ""}${noun ?? "routine change"}`);
+  const label = `Show ${share}${total}`;
   return html`<p class="unloaded">${button(label, load, "link")}</p>`;
 }
 
@@ -147,7 +154,7 @@ function foldedAttributesView(rows: readonly RowView[]): View {
 function shiftsView(shifts: Truncated<ShiftView>): View {
   const items = shifts.items.map(
     ({ from, to, value, attributes }) =>
-      html`<li class="shift">${code(`${from} → ${to}`)} ${code(value)} ${changedLines(attributes)}</li>`,
+      html`<li class="shift">${code(`${from} → ${to}`)} ${code(value)} ${changedLines(attributes, "update")}</li>`,
   );
   return showIf(
     items.length > 0,

@@ -14,7 +14,7 @@ import { breakableAtDots, code, count, paragraph, richText, showIf, userText } f
 import { TONE } from "../ui/tone.js";
 import type { PlanController } from "./controller.js";
 import { detailView } from "./detail.js";
-import { changedLines, linkLine } from "./lines.js";
+import { changedLines, linkLine, needsFullWidth } from "./lines.js";
 
 /** The names of a folded row that are rendered together. */
 const MEMBERS_PER_LIST = 100;
@@ -85,7 +85,7 @@ function keepSelection(event: MouseEvent): void {
 
 export function rowContent(row: RowView, name: View): View {
   const { attributes, links = [], notes, depth } = row;
-  const isWide = attributes.length + links.length === 0 || attributes.some(({ lines }) => lines !== null);
+  const isWide = attributes.length + links.length === 0 || attributes.some(needsFullWidth);
   const overflow = row.hidden.find(({ reason }) => reason === "overflow");
 
   return html`<div class="row-content" ?data-wide=${isWide}>
@@ -94,7 +94,7 @@ export function rowContent(row: RowView, name: View): View {
       ${name} ${riskView(row)} ${notes.map((note) => paragraph("note", note))}
     </div>
     <div class="changes" part="table">
-      ${links.map(linkLine)} ${changedLines(attributes)}
+      ${links.map(linkLine)} ${changedLines(attributes, row.action)}
       ${overflow && html`<small class="folded">Open the row for ${count(overflow.count, "more attribute")}.</small>`}
     </div>
   </div>`;
@@ -118,7 +118,7 @@ function riskView(row: RowView): View {
     loss === ""
       ? paragraph("impact", row.impact)
       : html`<p class="impact data-loss"><b>${capitalize(loss)}.</b> ${richText(row.impact)}</p>`,
-    showIf(row.mayWeaken, html`<p class="security">May weaken security.</p>`),
+    row.risks.map(({ kind, text }) => html`<p class="risk" data-kind=${kind}>${richText(text)}</p>`),
     showIf(
       row.isEquivalentByRules,
       html`<p><span class="badge" part="badge">equivalent by your rules</span></p>`,

@@ -33,7 +33,7 @@ function contentView(plan: PlanController, first: RowView, similar: SimilarRows)
   const lines = members.map(
     ({ row, own }) => html`<tr ?hidden=${!plan.isVisible(row.id)}>
       <th scope="row">${memberView(plan, row, prefix)}</th>
-      ${columns ? columns.map((path) => valueCell(path, own)) : html`<td class="changes">${changedLines(own)}</td>`}
+      ${columns ? columns.map((path) => valueCell(path, own)) : html`<td class="changes">${changedLines(own, row.action)}</td>`}
     </tr>`,
   );
 

@@ -12,12 +12,13 @@ import type { DocumentOverview } from "../report/document-types.js";
 import type { PlanResult, Result } from "../report/types.js";
 import { button, region } from "../ui/fields.js";
 import type { View } from "../ui/text.js";
-import { breakableText, omitted, paragraph, richText, showIf, userText } from "../ui/text.js";
+import { breakableText, omitted, paragraph, richText, showIf } from "../ui/text.js";
 import { cardView } from "./card.js";
 import { contentsView } from "./contents.js";
 import type { PlanController } from "./controller.js";
 import { filterBar } from "./filter-bar.js";
 import type { LoadedCard } from "./loaded-document.js";
+import { atRiskView, otherRisksView } from "./risks.js";
 
 /** In a longer document, the browser lays out only the cards and rows near the viewport. */
 const MAX_EAGER_ROWS = 150;
@@ -45,22 +46,19 @@ function summaryView(
   overview: DocumentOverview,
   previous: Result["sincePrevious"],
 ): View {
-  const { summary, risk, causes, isIncomplete, atRisk } = overview;
+  const { summary, risk, causes, isIncomplete, riskList } = overview;
   const hasRisk = risk.headline.length > 0;
   const title = hasRisk ? breakableText(risk.headline) : headline(summary);
-  const links = atRisk.items.map(
-    ({ id, name }) => html`${button(userText(name), () => plan.goTo(id), "link")} `,
-  );
 
+  const totals = html`<p class="overview">
+    ${showIf(hasRisk, html`<span class="totals">${headline(summary)}.</span>`)}
+    ${causes && html`<span class="causes">${causes}.</span>`} ${richText(riskList.assurance)}
+  </p>`;
   return html`<h2 data-risk=${risk.worst}>${showIf(isIncomplete, "Incomplete input · ")}${title}</h2>
-    ${showIf(links.length > 0, html`<p class="at-risk"><small>At risk:</small> ${links} ${omitted(atRisk.omitted, "resource")}</p>`)}
+    ${atRiskView(plan, riskList)}
     ${summary.alerts.filter(isCaveat).map(alertView)}
-    ${paragraph("security", risk.security)}
-    <p class="note">
-      <span class="other-risks">${richText(risk.data)}</span>
-      ${showIf(hasRisk, html`<span class="totals">${headline(summary)}.</span>`)}
-      ${causes && html`<span class="causes">${causes}.</span>`}
-    </p>
+    ${showIf(hasRisk || causes !== "", totals)}
+    ${otherRisksView(plan, riskList)}
     ${previous && !plan.hidesPrevious ? previousPlanView(plan, previous) : null}`;
 }
 

@@ -1,8 +1,7 @@
 // A plan's document as the worker sends it: an overview, and then its rows in batches. All of it is plain data.
 
 import type { Action } from "#package/generated/types.js";
-import type { Truncated } from "#package/text/collections.js";
-import type { CardView, ContentsView, RowView } from "#package/view/document/types.js";
+import type { CardView, ContentsView, RiskListView, RowView } from "#package/view/document/types.js";
 import type { StackHeading } from "#package/view/plan/outline/stacks.js";
 import type { PlanHeading } from "#package/view/report.js";
 import type { ActionTotal } from "#package/view/types.js";
@@ -21,8 +20,7 @@ export type Filter =
   | "avoidable";
 
 export interface DocumentOverview extends PlanHeading {
-  /** The resources that the title is about. */
-  atRisk: Truncated<{ id: number; name: string }>;
+  riskList: RiskListView;
   /** Worst first. */
   stacks: StackHeading[];
   /** For each stack. Null if it is short. */

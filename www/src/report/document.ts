@@ -2,16 +2,14 @@
 
 import type { PlainPlan, Resource } from "#package/model/report.js";
 import { qualifiedName } from "#package/model/stacks.js";
-import { countBy, emptyList, truncate } from "#package/text/collections.js";
+import { countBy } from "#package/text/collections.js";
 import { StackCards } from "#package/view/document/cards.js";
 import { contentsOf } from "#package/view/document/contents.js";
+import { type RiskList, riskList } from "#package/view/document/risk-list.js";
 import type { CardView, RowSlot, RowView } from "#package/view/document/types.js";
 import type { OutlinedStack } from "#package/view/plan/outline/stacks.js";
 import { stackRank, stacksOf } from "#package/view/plan/outline/stacks.js";
-import { displayName } from "#package/view/plan/resource/labels.js";
-import { risksOf } from "#package/view/plan/summary/risks.js";
-import { planHeading } from "#package/view/report.js";
-import type { RiskView } from "#package/view/types.js";
+import { type PlanHeading, planHeading } from "#package/view/report.js";
 import type {
   DocumentBatch,
   DocumentEntry,
@@ -26,7 +24,6 @@ const FIRST_BATCH_ROWS = 25;
 const BATCH_ROWS = 50;
 /** After this many rows, routine updates and creations load on request. */
 const MAX_AUTOMATIC_ROWS = 3_000;
-const MAX_LINKED_RESOURCES = 6;
 
 /** A card, or one of its rows. */
 interface DocumentItem {
@@ -36,17 +33,21 @@ interface DocumentItem {
 
 export class PlanDocument {
   readonly #stacks: OutlinedStack[];
+  readonly #heading: PlanHeading;
+  readonly #risks: RiskList;
   readonly #cards: StackCards[];
   readonly #filters: Map<Resource, Filter[]>;
   readonly #search: PlanSearch;
   readonly #unread: Iterator<DocumentItem>;
   readonly #items: DocumentItem[] = [];
 
-  constructor(private readonly plan: PlainPlan) {
+  constructor(plan: PlainPlan) {
     this.#stacks = stacksOf(plan, { surface: "page" }).sort(
       (a, b) => stackRank(a.heading) - stackRank(b.heading),
     );
-    this.#cards = this.#stacks.map((stack, index) => new StackCards(stack, index));
+    this.#heading = planHeading(plan, this.#stacks, {});
+    this.#risks = riskList(plan, this.#heading);
+    this.#cards = this.#stacks.map((stack, index) => new StackCards(stack, index, this.#risks.risksOfRow));
 
     this.#filters = filtersByResource(
       plan,
@@ -57,10 +58,9 @@ export class PlanDocument {
   }
 
   overview(): DocumentOverview {
-    const heading = planHeading(this.plan, this.#stacks, {});
     return {
-      ...heading,
-      atRisk: resourcesAtRisk(this.plan, heading.risk),
+      ...this.#heading,
+      riskList: this.#risks.view,
       stacks: this.#stacks.map((stack) => stack.heading),
       contents: this.#cards.map(({ sections }) => contentsOf(sections)),
       filterCounts: Object.fromEntries(countBy([...this.#filters.values()].flat())),
@@ -155,15 +155,4 @@ function* itemsOf(stacks: readonly StackCards[]): Generator<DocumentItem> {
       }
     }
   }
-}
-
-function resourcesAtRisk(plan: PlainPlan, { worst }: RiskView): DocumentOverview["atRisk"] {
-  if (worst === "none" || worst === "destruction" || worst === "export-in-use") return emptyList();
-
-  const resources = risksOf(plan.resources).get(worst) ?? [];
-  const uses = countBy(resources.slice(0, MAX_LINKED_RESOURCES).map(({ objectName }) => objectName ?? ""));
-  return truncate(resources, MAX_LINKED_RESOURCES, (resource) => {
-    const { id, objectName } = resource;
-    return { id, name: objectName && uses.get(objectName) === 1 ? objectName : displayName(resource) };
-  });
 }

@@ -54,9 +54,13 @@ function createdSubject({ created, isEdit }: ChangeGroup, qualified: boolean): R
   return enumerate(created, (each) => setName(resourceSet([each], qualified)));
 }
 
+const isStateful = ({ atStake }: Resource): boolean =>
+  atStake !== null && atStake.holdsData !== "no" && atStake.caveat !== "with-parent";
+
+export const hasDataEffects = ({ roots, dependents }: ChangeGroup): boolean =>
+  roots.some(isStateful) || dependents.some(isStateful);
+
 function dataEffects({ roots, dependents }: ChangeGroup, qualified: boolean): EffectsView["data"] {
-  const isStateful = ({ atStake }: Resource) =>
-    atStake !== null && atStake.holdsData !== "no" && atStake.caveat !== "with-parent";
   const byAction = groupBy([...roots, ...dependents].filter(isStateful), ({ happens }) => happens?.action);
   const groups = [...byAction.values()].flatMap((all) => [
     ...groupRunsBy(all, impactKey, sharesImpact).values(),

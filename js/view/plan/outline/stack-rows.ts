@@ -29,9 +29,8 @@ export function sectionRows(
   const hasRow = new Set([...outline.destructive, ...outline.updates].flatMap(({ roots }) => roots));
   const places = { hasRow, counted: new Set<Resource>(), shown: new Set<Resource>() };
 
-  // Most deferred documents were not edited, so by default a report shows only those that may have been.
   const documents = outline.unchanged.filter(isDeferredDocument);
-  const shownDocuments = options.verbose ? documents : editedDocuments(documents, resources);
+  const shownDocuments = options.verbose ? documents : notableReads(outline, resources);
 
   // A note names the standing changes.
   const updates = options.verbose ? [...outline.updates, ...outline.standing] : outline.updates;
@@ -55,6 +54,10 @@ export function sectionRows(
       : 0,
   };
 }
+
+/** The data sources that a report shows by default. Most deferred documents were not edited, so only those that may have been. */
+export const notableReads = ({ unchanged }: Outline, resources: readonly Resource[]): Resource[] =>
+  editedDocuments(unchanged.filter(isDeferredDocument), resources);
 
 export const tableLines = ({ accessTables = [] }: ChangeOptions): string[][] =>
   accessTables.map((table) => table.split("\n"));

@@ -5,7 +5,7 @@ import { happensTo } from "../../../model/actions.js";
 import type { Resource } from "../../../model/report.js";
 import { covers, rowsOf } from "../../../model/rows.js";
 import { qualifiedName } from "../../../model/stacks.js";
-import { groupBy } from "../../../text/collections.js";
+import { groupBy, type NonEmpty } from "../../../text/collections.js";
 import { firstSegments } from "../../../text/path-syntax.js";
 import { capitalize } from "../../../text/strings.js";
 import { code, enumerate, rich } from "../../rich-text.js";
@@ -13,8 +13,9 @@ import { existingHolders } from "../../template/access.js";
 import type { RichText } from "../../types.js";
 import { isUnknown } from "../../values/fold.js";
 import { displayPath } from "../../values/json-format.js";
+import type { RiskStatement } from "../summary/risk-statement.js";
 import type { Risks } from "../summary/risks.js";
-import { displayName } from "./labels.js";
+import { linkedName } from "./links.js";
 
 /** A longer value is left to the diff. */
 const MAX_VALUE_LENGTH = 40;
@@ -22,7 +23,7 @@ const MAX_VALUE_LENGTH = 40;
 /** For example "`publicly_accessible = true` in `aws_db_instance.main`". */
 export const weakeningText = (resources: readonly Resource[]): RichText =>
   enumerate(resources, (resource) => {
-    const name = code(displayName(resource));
+    const name = linkedName(resource);
     const settings = weakened(resource);
     return settings[0]?.path === ""
       ? rich`removes ${name}`
@@ -30,19 +31,43 @@ export const weakeningText = (resources: readonly Resource[]): RichText =>
   });
 
 /** The sentences that state a fact, and raise no alarm. */
-export function securityFacts(risks: Risks): RichText[] {
-  const facts: RichText[] = [];
-  const exposed = risks.get("exposure");
-  if (exposed) facts.push(asSentence(weakeningText(exposed)));
-
-  const holders = holderNames(risks.get("access") ?? []);
-  if (holders.length > 0) facts.push(rich`Access changes for ${enumerate(holders, code)}.`);
-
+export function securityFacts(risks: Risks): RiskStatement[] {
   const unjudged = groupBy(risks.get("unjudged") ?? [], hasOnlyUnknownSettings);
-  const [known, unknown] = [unjudged.get(false), unjudged.get(true)];
-  if (known) facts.push(rich`Security settings change: ${enumerate(known, changedSettings)}.`);
-  if (unknown) facts.push(rich`Security settings may change: ${enumerate(unknown, changedSettings)}.`);
-  return facts;
+  return [
+    ...exposureFacts(risks.get("exposure") ?? []),
+    ...accessFacts(risks.get("access") ?? []),
+    ...settingFacts("Security settings change", unjudged.get(false) ?? []),
+    ...settingFacts("Security settings may change", unjudged.get(true) ?? []),
+  ];
+}
+
+function exposureFacts(resources: readonly Resource[]): RiskStatement[] {
+  if (resources.length === 0) return [];
+
+  const labelOf = (resource: Resource) => asSentence(effectText(resource, weakened(resource)));
+  return [{ kind: "exposure", text: asSentence(weakeningText(resources)), resources, labelOf }];
+}
+
+function accessFacts(resources: readonly Resource[]): RiskStatement[] {
+  const holders = [...changesByHolder(resources)];
+  if (holders.length === 0) return [];
+
+  const names = enumerate(holders, ([name, [first]]) => linkedName(first.resource, name));
+  return [
+    {
+      kind: "access",
+      text: rich`Access changes for ${names}.`,
+      resources: [...new Set(holders.flatMap(([, changes]) => changes.map(({ resource }) => resource)))],
+      labelOf: () => ["Access changes."],
+    },
+  ];
+}
+
+function settingFacts(label: string, resources: readonly Resource[]): RiskStatement[] {
+  if (resources.length === 0) return [];
+
+  const text = rich`${label}: ${enumerate(resources, changedSettings)}.`;
+  return [{ kind: "unjudged", text, resources, labelOf: () => [`${label}.`] }];
 }
 
 /** A setting that is known only after apply can turn out to be the same. */
@@ -53,24 +78,31 @@ function hasOnlyUnknownSettings(resource: Resource): boolean {
   return rows.length > 0 && rows.every(isUnknown);
 }
 
+/** A resource that changes the access of the role, user or group with this name. */
+interface HolderChange {
+  name: string;
+  resource: Resource;
+}
+
 /** A role that is itself removed has no access left to change. */
-function holderNames(resources: readonly Resource[]): string[] {
+function changesByHolder(resources: readonly Resource[]): Map<string, NonEmpty<HolderChange>> {
   const removed = new Set(
     resources
       .filter((each) => happensTo(each).action === "delete")
       .map(({ stack, address }) => qualifiedName(stack, address)),
   );
 
-  const names = resources.flatMap((resource) => {
+  const changes = resources.flatMap((resource) => {
     const { stack, stackDisplayName = stack, qualifiedAddress } = resource;
     const kept = existingHolders(resource).filter(
       ({ address }) => !removed.has(qualifiedName(stack, address ?? "")),
     );
-    return kept.map(({ name, address }) =>
-      qualifiedAddress && address ? `${stackDisplayName}/${name}` : name,
-    );
+    return kept.map(({ name, address }) => ({
+      name: qualifiedAddress && address ? `${stackDisplayName}/${name}` : name,
+      resource,
+    }));
   });
-  return [...new Set(names)];
+  return groupBy(changes, ({ name }) => name);
 }
 
 export function asSentence([first = "", ...rest]: RichText): RichText {
@@ -82,7 +114,7 @@ const weakened = ({ securityChanges }: Resource): SecurityChange[] =>
 
 function changedSettings(resource: Resource): RichText {
   const paths = enumerate(resource.securityChanges, ({ path }) => code(displayPath(path)));
-  return rich`${paths} of ${code(displayName(resource))}`;
+  return rich`${paths} of ${linkedName(resource)}`;
 }
 
 function effectText(resource: Resource, settings: readonly SecurityChange[]): RichText {

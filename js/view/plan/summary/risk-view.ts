@@ -10,10 +10,9 @@ import { code, enumerate, joinRich, rich } from "../../rich-text.js";
 import { exportersIn, exportHeadline, exportLabel } from "../../template/exports.js";
 import type { RichText, RiskView } from "../../types.js";
 import { actionLabel, actionTerms, displayName } from "../resource/labels.js";
-import { asSentence, securityFacts, weakeningText } from "../resource/security-notices.js";
-import { protectionFacts } from "./protections.js";
+import { dataAssurance, otherRisks } from "./other-risks.js";
 import { RISK_KINDS, type RiskKind, type Risks, risksOf } from "./risks.js";
-import { DATA_ALERTS, looksAvoidable, unknownTypesText } from "./summary.js";
+import { looksAvoidable } from "./summary.js";
 
 type Risk = RiskView["worst"];
 
@@ -50,32 +49,19 @@ export function riskView(
     risk === "export-in-use" ? exporter !== undefined : risk === "none" || risks.has(risk);
   const worst = RISKS.find(occurs) ?? "none";
 
+  const others = otherRisks(risks, worst, stacks, resources);
   const failing = worst === "export-in-use" ? exporter : undefined;
   const label = failing ? exportLabel(failing) : (DATA_LABELS[worst] ?? destructionLabel(risks, isComplete));
   return {
     worst,
     headline: failing ? exportHeadline(failing) : headlineOf(worst, risks),
-    security: securityText(risks, worst),
+    security: others.find(({ kind }) => kind === "security")?.text ?? [],
     data: joinRich([
-      ...otherDataRisks(risks, worst, isComplete),
-      ...securityFacts(risks),
-      ...protectionFacts(stacks, resources),
+      dataAssurance(risks, worst, isComplete),
+      ...others.filter(({ kind }) => kind !== "security").map(({ text }) => text),
     ]),
     label: risks.has("security") ? `${label}; may weaken security` : label,
   };
-}
-
-function otherDataRisks(risks: Risks, worst: Risk, isComplete: boolean): RichText[] {
-  const sentences: RichText[] = [];
-  for (const [risk, resources] of risks) {
-    const alert = DATA_ALERTS[risk];
-    // Deferred changes have a paragraph of their own.
-    if (alert === undefined || risk === worst || risk === "deferred") continue;
-    sentences.push(risk === "unknown" ? unknownTypesText(resources) : alert.describe(resources));
-  }
-
-  const isHarmless = worst === "destruction" && isComplete && sentences.length === 0;
-  return isHarmless ? [["No known data loss."]] : sentences;
 }
 
 function destructionLabel(risks: Risks, isComplete: boolean): string {
@@ -147,12 +133,4 @@ function avoidableText(resources: readonly Resource[]): string {
   if (count === 0) return "";
   if (count === resources.length) return count === 1 ? "; it looks avoidable" : "; all look avoidable";
   return `; ${count} ${count === 1 ? "looks" : "look"} avoidable`;
-}
-
-function securityText(risks: Risks, worst: Risk): RichText {
-  const weakening = risks.get("security");
-  if (weakening === undefined) return [];
-
-  const text = weakeningText(weakening);
-  return worst === "security" ? asSentence(text) : rich`May weaken security: ${text}.`;
 }

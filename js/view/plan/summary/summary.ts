@@ -20,6 +20,7 @@ import type { PlanAlert, PlanSummary, RichText, ViewOptions } from "../../types.
 import { listedDrift } from "../outline/drift.js";
 import { impactKey, impactText, sharesImpact } from "../resource/impact.js";
 import { actionLabel, actionTerms, nameList } from "../resource/labels.js";
+import { linkedName } from "../resource/links.js";
 import { securityFacts, weakeningText } from "../resource/security-notices.js";
 import { isShownAsFragment } from "./fragment.js";
 import { protectionFacts } from "./protections.js";
@@ -60,7 +61,7 @@ export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanS
       ...(isComplete || isFragment ? [] : [incompleteAlert(report)]),
       ...deploymentAlerts(report),
       ...riskAlerts(risks, isComplete, options, report.stacks),
-      ...protectionFacts(report.stacks, report.resources).map((text) =>
+      ...protectionFacts(report.stacks, report.resources).map(({ text }) =>
         planAlert("security", "warning", text),
       ),
       ...(caveat ? [planAlert("prediction", "note", [caveat])] : []),
@@ -150,7 +151,7 @@ export function riskAlerts(
 
   return [
     ...alerts,
-    ...securityFacts(risks).map((text) => planAlert("security", "note", text)),
+    ...securityFacts(risks).map(({ text }) => planAlert("security", "note", text)),
     ...avoidableAlerts(risks.get("destruction") ?? []),
     ...(isStateless ? [planAlert("stateless", "note", ["No known stateful resources are destroyed."])] : []),
   ];
@@ -208,7 +209,7 @@ export const DATA_ALERTS: Partial<Record<RiskKind, DataAlert>> = {
 /** The sections leave these resources out, so this names them. */
 function standingText(resources: readonly Resource[]): RichText {
   const byVerb = groupBy(resources, (resource) => actionTerms(happensTo(resource).action).verb);
-  const clauses = [...byVerb].map(([verb, same]) => rich`${verb} ${nameList(same)}`);
+  const clauses = [...byVerb].map(([verb, same]) => rich`${verb} ${enumerate(same, linkedName)}`);
   return rich`Any deployment may read a newer value, such as the latest image, and then ${joinRich(clauses, ", and ")}.`;
 }
 
