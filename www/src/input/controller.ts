@@ -77,6 +77,11 @@ export class InputController {
   #typingTimer: ReturnType<typeof setTimeout> | undefined;
   #mayLoseFocus = false;
   #seenProblems: readonly Problem[] = [];
+  /** Whether the editors collapse if their documents give a plan. Not once the user has typed in them or opened them. */
+  #mayCollapse = true;
+  #seenPastes = 0;
+  /** Whether a compact element has had a type, or the user has opened its options. Its field then stays. */
+  #needsTypeField = false;
 
   constructor(
     readonly context: Context,
@@ -91,7 +96,10 @@ export class InputController {
       hasExample: () => this.example !== undefined,
       leaveExample: (inputs) => this.#leaveExample(inputs),
       record: () => this.#record(),
-      set: (inputs) => this.#set(inputs),
+      set: (inputs) => {
+        this.#mayCollapse = true;
+        this.#set(inputs);
+      },
       setPlan: (plan) => this.#setPlan(plan),
     });
     rules.afterLoad = async (addTo) => this.#keepRules(await addTo(this.#scope.lasting.rules));
@@ -129,6 +137,21 @@ export class InputController {
     return !isEmpty(this.context.host.plan);
   }
 
+  /** Whether the two documents are templates, states or plans, whose result is a plan. */
+  get comparesPlans(): boolean {
+    const { host, analysis } = this.context;
+    const isReadable = (side: Side) => !isEmpty(host[side]) && analysis.errorIn(side) === undefined;
+    return !this.isPlan && Boolean(analysis.result?.plan) && SIDES.every(isReadable);
+  }
+
+  get showsEditors(): boolean {
+    return this.panels.documents && !(this.#mayCollapse && this.comparesPlans);
+  }
+
+  get showsTypeField(): boolean {
+    return !this.context.host.compact || this.#needsTypeField;
+  }
+
   /** The settings that the current pair did not inherit from the previous one. */
   get endedSettings(): Partial<SettingValues> | undefined {
     return this.#scope.ended;
@@ -150,6 +173,7 @@ export class InputController {
     this.#isUserChange = false;
     if (host.compact && !host.hasUpdated)
       this.panels.rules = host.rules !== NO_RULES || Object.keys(host.options).length > 0;
+    this.#needsTypeField ||= host.type !== "";
     const example = { ...DEFAULT_INPUTS, ...this.example?.inputs };
     const shown = this.isPlan ? (["plan", "report"] as const) : DOCUMENTS;
     if (shown.some((name) => host[name] !== example[name])) this.example = undefined;
@@ -181,14 +205,25 @@ export class InputController {
     this.#scope = { ...this.#scope, ended: undefined };
   }
 
-  /** Focuses the result if the new input has replaced the focused control. */
+  /** Focuses the result if the new input has replaced or hidden the focused control. */
   afterResult(): void {
-    if (this.#mayLoseFocus) void this.context.navigation.recover(".plan-summary, .verdict");
+    const { navigation } = this.context;
+    const hidesFocus = !this.showsEditors && Boolean(navigation.focused?.closest(".panes"));
+    if (hidesFocus) void navigation.to(".plan-summary, .verdict");
+    else if (this.#mayLoseFocus) void navigation.recover(".plan-summary, .verdict");
     this.#mayLoseFocus = false;
   }
 
   setOpen(panel: keyof InputController["panels"], isOpen: boolean): void {
     this.panels[panel] = isOpen;
+    if (panel === "documents") this.#mayCollapse = !isOpen;
+    if (panel === "rules") this.#needsTypeField ||= isOpen;
+    this.context.host.requestUpdate();
+  }
+
+  /** Collapses the editors only for as long as their documents give a plan. */
+  collapseEditors(): void {
+    this.#mayCollapse = true;
     this.context.host.requestUpdate();
   }
 
@@ -294,6 +329,7 @@ export class InputController {
     this.#set(inputs);
     if (inputs.rules !== undefined) this.#keepRules(inputs.rules);
     this.#onReplaced(SIDES.filter((side) => inputs[side] === ""));
+    if (SIDES.some((side) => side in inputs)) this.#onEditorInput();
 
     this.#typingIn = field;
     this.example = undefined;
@@ -322,6 +358,7 @@ export class InputController {
     const { host } = this.context;
     if (haveDocumentsChanged) {
       this.#forgetEdits();
+      this.#mayCollapse = true;
       this.#scope = { lasting: settingValues(host) };
       this.#hiddenTab = { isPlan: !this.isPlan, plan: "" };
       if (hasInput(host)) this.#isPlanTab = false;
@@ -331,6 +368,14 @@ export class InputController {
       this.#scope = withLasting(this.#scope, { [name]: host[name] });
       if (this.#original) Object.assign(this.#original, { [name]: host[name] });
     }
+  }
+
+  /** A pasted document may complete a plan. If there already is one, the user is revising it, as when typing. */
+  #onEditorInput(): void {
+    const { pastes, result } = this.context.analysis;
+    const isPastedWhole = pastes !== this.#seenPastes;
+    this.#seenPastes = pastes;
+    this.#mayCollapse = isPastedWhole && !result?.plan;
   }
 
   #keepRules(rules: string): void {
@@ -417,6 +462,7 @@ export class InputController {
 
     this.example = example;
     this.panels.menu = false;
+    this.#mayCollapse = true;
     // The inputs may equal the previous ones, which would not trigger a run.
     this.context.analysis.schedule();
     this.share.reset();

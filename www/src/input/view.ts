@@ -72,6 +72,8 @@ export function inputView(input: InputController): View {
   const reset = button("Reset", () => input.restoreOriginal(), "plain");
   const inForce = analysis.rules.count + (isPlan ? 0 : optionsInForce(host).length);
 
+  const isOneLine = !panels.rules && (isPlan || (input.comparesPlans && !input.showsEditors));
+
   const content = html`<div class="bar controls">
       ${source} <p class="note gap" id="type-hint">${showIf(!isPlan && !format, restoreOffer(input) ?? typeOffer(input)) ?? hint(input)}</p>
       <div class="input-actions">
@@ -81,8 +83,8 @@ export function inputView(input: InputController): View {
       </div>
     </div>
     ${panels.rules ? optionsView(input) : null}
-    ${isPlan ? null : html`<div class="panes" ?hidden=${!panels.documents}>${SIDES.map((side) => paneView(input, side))}</div>`}`;
-  return [region("Input", "input", content), planError(input)];
+    ${isPlan ? null : html`<div class="panes" ?hidden=${!input.showsEditors}>${SIDES.map((side) => paneView(input, side))}</div>`}`;
+  return [region("Input", isOneLine ? "input one-line" : "input", content), planError(input)];
 }
 
 function planControls(input: InputController, format: View): View {
@@ -94,9 +96,24 @@ function planControls(input: InputController, format: View): View {
 
 function pairControls(input: InputController, format: View): View {
   const { result } = input.context.analysis;
-  return html`${format ?? input.typeField.render((type) => input.chooseType(type))}
+  const typeField = () =>
+    showIf(
+      input.showsTypeField,
+      input.typeField.render((type) => input.chooseType(type)),
+    );
+  return html`${format ? html`<p class="source">${format}</p>` : typeField()}
     ${result?.sincePrevious && button("Review as separate stacks", () => input.treatSidesAsStacks())}
-    ${input.panels.documents ? null : button("Show the input", () => input.focusField("old"))}`;
+    ${editorsToggle(input)}`;
+}
+
+/** The editors of two ordinary documents collapse only by a shortcut, so they have no button for it. */
+function editorsToggle(input: InputController): View {
+  const isOpen = input.showsEditors;
+  if (isOpen && !input.comparesPlans) return null;
+
+  const toggle = () => (isOpen ? input.collapseEditors() : input.focusField("old"));
+  return html`<button class="plain disclosure" id="editors" aria-expanded=${isOpen}
+    @click=${toggle}>${isOpen ? "Hide" : "Show"} the input</button>`;
 }
 
 function restoreOffer(input: InputController): View {
