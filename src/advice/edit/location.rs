@@ -47,8 +47,9 @@ pub fn locate(selected: &Selection, paths: &[Path], edit: &mut Edit) {
 fn common_argument(
     Selection { changed, attributes, .. }: &Selection,
 ) -> Option<(EditSource, Option<String>)> {
-    let mut arguments =
-        attributes.iter().map(|attribute| traced_argument(changed.change, &changed.reviewed, attribute));
+    let mut arguments = attributes
+        .iter()
+        .map(|attribute| traced_argument(changed.plan, changed.change, &changed.reviewed, attribute));
     let first = arguments.next()??;
     arguments.all(|other| other.as_ref() == Some(&first)).then_some(first)
 }

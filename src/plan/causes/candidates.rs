@@ -3,8 +3,8 @@
 use super::edits::OwnEdit;
 use super::stack::StackPosition;
 use crate::model::{ModuleInputs, ResourceChange, TracedOrigin, WrittenResource};
-use crate::plan::CausalAttribute;
 use crate::plan::values::known::MIN_NAME_LENGTH;
+use crate::plan::{CausalAttribute, ReviewedPlan};
 use crate::report::ReviewedResource;
 use crate::schema::EditSource;
 use json_diff::json::is_number;
@@ -26,13 +26,14 @@ pub struct Candidates<'c> {
 
 impl<'c> Candidates<'c> {
     /// Finds the origins that may have supplied an edit's new value. `None` if the plan has no configuration.
-    pub fn new(change: &'c ResourceChange, edit: &OwnEdit) -> Option<Candidates<'c>> {
+    pub fn new(plan: &ReviewedPlan, change: &'c ResourceChange, edit: &OwnEdit) -> Option<Candidates<'c>> {
         let written = change.written.as_ref()?;
         let trace = written.trace(&edit.path.0);
         let is_dynamic = !(1..=edit.path.0.len()).any(|length| written.has_attribute(&edit.path.0[..length]));
+        let may_have_changed = |origin: &TracedOrigin| !is_shown_unchanged(plan, change, edit, origin);
         let mut origins: Vec<&TracedOrigin> = Vec::new();
         for origin in trace.iter().flat_map(|trace| &trace.origins) {
-            if !origins.contains(&origin) {
+            if !origins.contains(&origin) && may_have_changed(origin) {
                 origins.push(origin);
             }
         }
@@ -53,11 +54,12 @@ impl<'c> Candidates<'c> {
         });
 
         let has_hidden_inputs = is_dynamic || trace.is_some_and(|trace| trace.is_open);
-        let hidden = if is_confirmed {
+        let mut hidden = if is_confirmed {
             Vec::new()
         } else {
             hidden_origins(written, edit, &origins, has_hidden_inputs)
         };
+        hidden.retain(|origin| may_have_changed(origin));
         let is_inferred = !hidden.is_empty();
         Some(Candidates {
             origins: if is_inferred { hidden } else { origins },
@@ -74,6 +76,25 @@ impl<'c> Candidates<'c> {
         self.has_hidden_inputs
             || self.origins.iter().any(is_local)
             || own.any(|source| sources.contains(source))
+    }
+}
+
+/// Whether another attribute gets the whole value of an origin's argument, and stays the same. If the plan does not show that value,
+/// the unchanged one must be what the edit gains, so that the edit is in the expression.
+fn is_shown_unchanged(
+    plan: &ReviewedPlan,
+    change: &ResourceChange,
+    edit: &OwnEdit,
+    origin: &TracedOrigin,
+) -> bool {
+    let Some(argument) = &origin.argument else { return false };
+    let [old, new] = edit.values.each_ref().map(|json| json.trim_matches('"'));
+
+    let mut unchanged =
+        plan.unchanged_values_from(change.stack, argument).iter().map(|json| json.trim_matches('"'));
+    match &origin.constant {
+        Some(constant) => unchanged.any(|value| value == constant.trim_matches('"')),
+        None => unchanged.any(|value| has_words(new, value) && !has_words(old, value)),
     }
 }
 
@@ -216,6 +237,7 @@ pub fn key_source(created: &ResourceChange, block: &str, key: &str) -> Option<Ed
 
 /// The one module argument through which an attribute's change can be undone, and its JSON if it is a literal.
 pub fn traced_argument(
+    plan: &ReviewedPlan,
     change: &ResourceChange,
     reviewed: &ReviewedResource,
     attribute: &CausalAttribute,
@@ -226,7 +248,7 @@ pub fn traced_argument(
     }
 
     let edit = OwnEdit::new(StackPosition::default(), &reviewed.documents, attribute)?;
-    let origins = Candidates::new(change, &edit)?.origins;
+    let origins = Candidates::new(plan, change, &edit)?.origins;
     let first =
         origins.first().filter(|first| origins.iter().all(|other| other.argument == first.argument))?;
     let literal = if first.value.is_none() { first.constant.clone() } else { None };

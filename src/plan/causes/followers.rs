@@ -58,7 +58,7 @@ fn repeated_cause(
         }
         let edit = OwnEdit::new(at, &documents, attribute)?;
         let [number] = by_words.get(&edit.shown_words()?)?[..] else { return None };
-        let is_related = Candidates::new(stack.change(at), &edit)
+        let is_related = Candidates::new(stack.plan, stack.change(at), &edit)
             .is_none_or(|candidates| candidates.may_come_from(&causes[number.0].sources));
         if edit.is_security_setting || !is_related || followed.is_some_and(|first| first != number) {
             return None;

@@ -145,7 +145,9 @@ fn add_evidence(
     all: &mut BTreeMap<EditSource, ValueEvidence>,
 ) {
     let change = stack.change(edit.resource);
-    let Some(Candidates { origins, is_confirmed, .. }) = Candidates::new(change, edit) else { return };
+    let Some(Candidates { origins, is_confirmed, .. }) = Candidates::new(stack.plan, change, edit) else {
+        return;
+    };
 
     // Arguments that only pass on other resources' attributes do not hold the list.
     let holders = origins.iter().filter(|origin| origin.value.is_some() || origin.constant.is_some());

@@ -1,6 +1,7 @@
 //! Lookup tables over the values of a whole plan. Each is built on first use.
 
 use crate::plan::id::ChangeId;
+use crate::schema::EditSource;
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,8 +11,19 @@ pub type SharedObjects = BTreeMap<ChangeId, ChangeId>;
 /// Changes by their stack and by each name that refers to them.
 pub type NameIndex = BTreeMap<(usize, String), Vec<ChangeId>>;
 
+/// By stack and module argument, the attributes that only that argument supplies.
+pub type ArgumentUses = BTreeMap<(usize, EditSource), SuppliedAttributes>;
+
+#[derive(Default)]
+pub struct SuppliedAttributes {
+    /// Each with its resource.
+    pub attributes: Vec<(ChangeId, String)>,
+    pub unchanged_values: OnceCell<Vec<String>>,
+}
+
 #[derive(Default)]
 pub struct ValueCaches {
+    pub(super) argument_uses: OnceCell<ArgumentUses>,
     /// The destroyed objects, each with one of its cloud IDs.
     pub(super) lost_ids: OnceCell<Vec<(ChangeId, String)>>,
     pub(super) shared_objects: OnceCell<SharedObjects>,

@@ -11,3 +11,4 @@ pub mod resource_values;
 pub mod settings;
 mod shared_objects;
 mod superseded_stores;
+mod unchanged_arguments;
