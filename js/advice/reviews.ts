@@ -1,7 +1,7 @@
 // Templates for changes to credentials and security settings. They have no snippets.
 
 import { code, namesIn } from "../text/phrases.js";
-import { conflictText, ignoreOptionText, type Templates, unknownWording } from "./template.js";
+import { conflictText, ignoreOptionText, type Templates, unknownWording, unsetReading } from "./template.js";
 
 export const REVIEWS = {
   KeyAlias: ({ properties }) => ({
@@ -37,6 +37,10 @@ export const REVIEWS = {
     text: "Set the value that you want explicitly.",
   }),
   SecurityUnknown: (situation, context) => unknownWording(situation.properties, situation, context),
+  SecurityUnset: ({ properties }) => ({
+    reading: unsetReading(namesIn(properties)),
+    text: "Check the audit log for what set it, because it may affect security.",
+  }),
   SecurityAdded: ({ properties, canIgnore }, { tool }) => {
     const ignore = canIgnore && ignoreOptionText(properties, tool);
     return {

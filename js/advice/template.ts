@@ -50,6 +50,9 @@ export function ignoreOptionText(properties: readonly FixedProperty[], tool: Too
 export const hasAssumedIndex = (properties: readonly FixedProperty[]): boolean =>
   properties.some(({ isIndexAssumed }) => isIndexAssumed);
 
+export const unsetReading = (names: string): string =>
+  `Unless you removed ${names}, the service or the provider set the value in state.`;
+
 export const unknownWording = (
   properties: readonly FixedProperty[],
   value: UnknownValue,

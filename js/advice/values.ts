@@ -3,7 +3,7 @@
 import type { Cause } from "../generated/types.js";
 import { code, namesIn, sentences } from "../text/phrases.js";
 import { editing } from "./edit.js";
-import { conflictText, known, type Templates, unknownWording } from "./template.js";
+import { conflictText, known, type Templates, unknownWording, unsetReading } from "./template.js";
 
 const ORDER = "The order differs.";
 const HINTS: Partial<Record<Cause, string>> = {
@@ -82,13 +82,12 @@ export const VALUES = {
       text: `${set}.`,
       more:
         ignore &&
-        (context.target.action === "replace"
-          ? `If the object already has the value, as after an import, ${ignore} instead.`
-          : `If the update returns after an apply, the provider does not read the value back: upgrade it, or ${ignore}.`),
+        context.target.action === "replace" &&
+        `If the object already has the value, as after an import, ${ignore} instead.`,
     })),
   Unset: ({ edit, conflict }, context) =>
     editing(edit, context, ({ names, set, ignore }) => ({
-      reading: `Unless you removed ${names}, the service or the provider set the value in state.`,
+      reading: unsetReading(names),
       text: `${set}${conflict === null && ignore ? `, or ${ignore}` : ""}.`,
       more: conflictText(conflict, context),
     })),
@@ -124,13 +123,6 @@ export const VALUES = {
     text: "If you did not change it, make the build reproducible, or hash the source files instead.",
     more: "An archive also records timestamps, file modes and line endings.",
   }),
-  Edited: ({ edit, cause, hasProvider }, context) =>
-    editing(edit, context, ({ restore }) => ({
-      reading: cause && HINTS[cause],
-      text: `${restore}.`,
-      more:
-        hasProvider &&
-        context.target.action === "update" &&
-        "If the diff returns after an apply, the cloud API or another system rewrites the value: declare what it stores, or upgrade the provider.",
-    })),
+  Edited: ({ edit, cause }, context) =>
+    editing(edit, context, ({ restore }) => ({ reading: cause && HINTS[cause], text: `${restore}.` })),
 } satisfies Partial<Templates>;

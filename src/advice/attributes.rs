@@ -6,6 +6,7 @@ use super::subject::{MAX_PROPERTIES, Subject};
 use crate::diff::decide::{SiteContext, SiteDecision};
 use crate::model::{ATTRIBUTES, ResourceChange, Section, WrittenResource, is_unset, is_zero};
 use crate::plan::{CausalAttribute, ChangeId, Diagnosis, KnownValue, ReviewedPlan, with_ids};
+use crate::providers::quirks::attribute_names;
 use crate::report::ReviewedResource;
 use crate::schema::{ChangedBy, FixedProperty, ReallyChanges};
 use crate::secrets::Masking;
@@ -79,7 +80,7 @@ impl<'p> ChangedAttributes<'p> {
                 }))
     }
 
-    /// Whether a credential or a security setting really changes, or the old value is a mask. No advice may undo or hide that.
+    /// Whether undoing a change may lower protection, or restore a grant, a credential or a mask. No advice may undo or hide it.
     pub fn needs_review(&self, attribute: &CausalAttribute) -> bool {
         self.guarded.contains(&attribute.path())
     }
@@ -102,8 +103,42 @@ impl<'p> ChangedAttributes<'p> {
             return false;
         }
 
-        attribute.is_security_setting
+        (attribute.is_security_setting && !self.undo_keeps_protection(attribute))
             || (attribute.diagnosis == Diagnosis::Changed && self.is_secret(attribute, Masking::is_of_secret))
+    }
+
+    /// Whether the old value of a security setting protects at least as much as the new one. Drift needs a review either way.
+    fn undo_keeps_protection(&self, attribute: &CausalAttribute) -> bool {
+        !attribute.reverts_drift && (self.weakens_one_value(attribute) || self.writes_out_disabled(attribute))
+    }
+
+    /// Whether a change only weakens security. An edited document or block may also revoke something.
+    fn weakens_one_value(&self, attribute: &CausalAttribute) -> bool {
+        let (old, path) = (&self.reviewed.documents.old, attribute.path().to_string());
+        let is_compound = |node| old.raw(node).trim_start_matches('"').starts_with(['{', '[']);
+        let was_single = !attribute.path().find(old).is_some_and(is_compound);
+
+        // Text can hide that a rule denies, so there only the attribute's own name tells.
+        let name = attribute_names(attribute.path()).pop().unwrap_or_default();
+        if self.change.has_elided_values()
+            && !ATTRIBUTES.is_safeguard(&name)
+            && !ATTRIBUTES.is_exposure(&name)
+        {
+            return false;
+        }
+
+        let security = &self.plan.analysis(self.index).security;
+        was_single && security.iter().any(|change| change.may_weaken && change.path == path)
+    }
+
+    /// Whether an unset safeguard becomes `false`. Its default cannot protect less.
+    fn writes_out_disabled(&self, attribute: &CausalAttribute) -> bool {
+        let (new, path) = (&self.reviewed.documents.new, attribute.path());
+        let is_false = path.find(new).is_some_and(|node| new.kind(node) == NodeKind::False);
+        let is_safeguard = attribute_names(path)
+            .last()
+            .is_some_and(|name| ATTRIBUTES.is_safeguard(name) && !is_negation(name));
+        self.was_null(attribute) && is_false && is_safeguard
     }
 
     /// The knowledge base's advice on a second owner of a removed value. That owner can be in another stack, or among the unchanged
@@ -289,13 +324,15 @@ pub fn has_mask(document: &Document, path: &Path) -> bool {
     path.find(document).is_some_and(|node| is_masked_by_service(document, node))
 }
 
-/// Whether an encryption setting is no longer configured. Declaring it again keeps both the object and its encryption.
+/// Whether an encryption setting is no longer configured. Declaring it again keeps the encryption.
 fn is_dropped_encryption(attribute: &CausalAttribute) -> bool {
     let path = attribute.path().to_string().to_ascii_lowercase();
-    attribute.diagnosis == Diagnosis::Removed
-        && attribute.difference.forces_replace
-        && ATTRIBUTES.is_encryption(&path)
-        && !["disable", "unencrypt"].iter().any(|negation| path.contains(negation))
+    attribute.diagnosis == Diagnosis::Removed && ATTRIBUTES.is_encryption(&path) && !is_negation(&path)
+}
+
+/// Whether a lowercase name turns a safeguard off.
+fn is_negation(name: &str) -> bool {
+    ["disable", "skip", "unencrypt"].iter().any(|negation| name.contains(negation))
 }
 
 /// The changed inputs that the resource does not inherit from another, without incidental and computed values.

@@ -6,6 +6,7 @@
 mod attributes;
 mod edit;
 mod ignore_paths;
+mod ordinary;
 pub mod pair;
 mod plan_advice;
 mod rank;

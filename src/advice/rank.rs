@@ -1,8 +1,9 @@
 //! Orders advice, drops what other advice makes needless or unsafe, and marks what reports print. Nothing else does any of this.
 
+use super::ordinary::is_needless;
 use super::situation::{Advice, Situation};
 use super::subject::Subject;
-use crate::plan::ChangeId;
+use crate::plan::{ChangeId, ReviewedPlan};
 use crate::schema::{FixKind, FixWhen, PlanCause};
 
 /// Equal priorities keep the order of the rule table, with a resource's own advice before its roots'.
@@ -15,7 +16,7 @@ pub fn rank(subject: &Subject, found: Vec<Advice>) -> Vec<Advice> {
             kept.insert(position, advice);
         }
     }
-    mark_primary(&mut kept);
+    mark_primary(subject.plan, &mut kept);
     kept
 }
 
@@ -48,8 +49,9 @@ fn supersedes(later: &Advice, earlier: &Advice) -> bool {
 }
 
 /// A recommended fix stands alone. Otherwise, the best way to undo the change goes with the ways to make it.
-fn mark_primary(ranked: &mut [Advice]) {
-    let first = |when| ranked.iter().position(|each| each.when == when && each.kind != FixKind::Protect);
+fn mark_primary(plan: &ReviewedPlan, ranked: &mut [Advice]) {
+    let can_lead = |advice: &Advice| advice.kind != FixKind::Protect && !is_needless(plan, advice);
+    let first = |when| ranked.iter().position(|each| each.when == when && can_lead(each));
     let recommended = first(FixWhen::Recommended);
     let lead = recommended.or_else(|| first(FixWhen::IfUnintended));
     for (position, advice) in ranked.iter_mut().enumerate() {

@@ -27,9 +27,10 @@ fn suits_review(changed: &ChangedAttributes, advice: &Advice) -> bool {
     match &advice.situation {
         Situation::SecretChanged { properties, .. } => properties.len() == changed.attributes.len(),
         Situation::Edited { .. } => explains_replacement,
-        Situation::Added { .. } | Situation::Unset { .. } | Situation::SecurityAdded { .. } => {
-            has_evidence && advice.remaining.is_empty()
-        }
+        Situation::Added { .. }
+        | Situation::Unset { .. }
+        | Situation::SecurityAdded { .. }
+        | Situation::SecurityUnset { .. } => has_evidence && advice.remaining.is_empty(),
         Situation::ProviderSetting { .. } => changed.attributes.iter().all(|attribute| is_merged(attribute)),
         Situation::Notation { .. }
         | Situation::MovedValue { .. }

@@ -89,6 +89,7 @@ situations! {
     SecondOwner { properties: Vec<FixedProperty>, conflict: String } => Review,
     SecurityDefault { properties: Vec<FixedProperty> } => Review,
     SecurityUnknown { properties: Vec<FixedProperty>, source: Option<ValueSource>, may_be_deferred: bool, can_target: bool } => Review,
+    SecurityUnset { properties: Vec<FixedProperty> } => Review,
     SecurityAdded { properties: Vec<FixedProperty>, can_ignore: bool } => Review,
 
     // rules/provider_faults.rs
@@ -122,7 +123,7 @@ situations! {
     CollectionType { edit: Edit } => Keep,
     Lookup { edit: Edit } => Keep,
     ContentHash { properties: Vec<FixedProperty> } => Keep,
-    Edited { edit: Edit, cause: Option<Cause>, has_provider: bool } => Keep,
+    Edited { edit: Edit, cause: Option<Cause> } => Keep,
 
     // rules/causes.rs
     DependsOn { blocks: Vec<String>, is_shown: bool, is_on_call: bool, can_target: bool } => ReadEarly,

@@ -122,6 +122,17 @@ testRules({
       ),
     nearMiss: () => rekeyed("azurerm_role_assignment", "scope", "/groups/a", "/groups/b"),
   },
+  "security::unset": {
+    situation: "SecurityUnset",
+    source: "Written by analogy with `values::unset`: a profile that was attached outside the configuration",
+    right: () => terraform("aws_instance", { iam_instance_profile: "ssm" }, { iam_instance_profile: null }),
+    nearMiss: () =>
+      terraform(
+        "aws_instance",
+        { vpc_security_group_ids: ["sg-1", "sg-2"] },
+        { vpc_security_group_ids: ["sg-1"] },
+      ),
+  },
   "security::added": {
     situation: "SecurityAdded",
     source: "https://github.com/snowflakedb/terraform-provider-snowflake/issues/226",

@@ -1,8 +1,7 @@
 // The answer to a paste is short, and says only what the paste shows.
 
 import { describe, expect, test } from "vitest";
-import { review, toMarkdown, toText } from "whyreplace";
-import { issueSearch } from "#package/tools/issue-search.js";
+import { review, toText } from "whyreplace";
 import { planText } from "../support/plan-text.js";
 import { block, row } from "../support/pulumi-text.js";
 import { runCliWith } from "../support/run-cli.js";
@@ -53,34 +52,6 @@ test("only a reading that assumes no edit states that condition", () => {
     toText(review(withoutSummary("replace", [`${line} # forces replacement`])));
   expect(answer('- level = "rack" -> null')).toContain("Unless you removed");
   expect(answer('~ level = "rack" -> "host"')).toContain("If unintended:");
-});
-
-describe("without advice", () => {
-  const unexplained = (type: string) => {
-    const plan = JSON.parse(
-      JSON.stringify(review(planText("update", ["~ tags = {", '~ "hunter2" = "a" -> "b"', "}"], type))),
-    );
-    plan.resources[0].fixes = [];
-    return plan;
-  };
-
-  test("the answer links to the provider's issues, without keys or values", () => {
-    const link = "https://github.com/hashicorp/terraform-provider-aws/issues?q=aws_sqs_queue+tags";
-    expect(toText(unexplained("aws_sqs_queue"))).toContain(
-      `does not show why it changes. Search the provider's issues: ${link}\n`,
-    );
-    expect(toMarkdown(unexplained("aws_sqs_queue"))).not.toContain(link);
-  });
-
-  test("an unknown provider gets no link", () =>
-    expect(toText(unexplained("acme_disk"))).toMatch(/does not show why it changes\.\n/));
-
-  test.each([
-    ["gcp:sql/database:Database", "https://github.com/pulumi/pulumi-gcp/issues?q=Database+a%26b"],
-    ["awsx:ec2:Vpc", null],
-    ["aws_a/../b", null],
-    ["AWS::SQS::Queue", null],
-  ])("the link for %s", (type, link) => expect(issueSearch(type, "a&b")).toBe(link));
 });
 
 test.each([

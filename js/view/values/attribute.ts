@@ -15,7 +15,7 @@ import type { Resource } from "../../model/report.js";
 import { covers } from "../../model/rows.js";
 import { pluralize } from "../../text/strings.js";
 import { limitOf } from "../limits.js";
-import { code, fromMarkup, joinRich, rich } from "../rich-text.js";
+import { code, fromMarkup, joinRich, plainText, rich } from "../rich-text.js";
 import { assetChange } from "../template/assets.js";
 import { withReferenceNames } from "../template/references.js";
 import type { AttributeView, DiffLine, RichText, ViewOptions } from "../types.js";
@@ -56,6 +56,36 @@ export function attributeView(
     ...(!options.verbose && row.mark === "asset" && assetChange(row)),
     ...(!options.verbose && row.mark === "content" && contentChange(row)),
   };
+}
+
+/**
+ * Formats the rows of one resource of a plan. Only the first that may be equivalent says under which condition: the
+ * labels of the others are enough.
+ */
+export function withOneCondition(
+  rows: readonly DiffRow[],
+  viewOf: (row: DiffRow) => AttributeView,
+  options: ViewOptions,
+): AttributeView[] {
+  if (options.verbose) return rows.map(viewOf);
+
+  const views: AttributeView[] = [];
+  let isStated = false;
+  for (const row of rows) {
+    const view = viewOf(row);
+    const moves = movesText(row.moves ?? [], options);
+    const hasCondition = notesCondition(row) && plainText(view.note) !== plainText(moves);
+
+    views.push(hasCondition && isStated ? { ...view, note: moves } : view);
+    isStated ||= hasCondition;
+  }
+  return views;
+}
+
+/** Whether a row's note, if it has one, is the condition under which its values are equivalent. */
+function notesCondition(row: DiffRow): boolean {
+  const explainsValues = SUBTLE_CAUSES.includes(row.cause) || row.cause === "unknown";
+  return row.reallyChanges === "unknown" && ["real", "masked"].includes(row.class) && !explainsValues;
 }
 
 /** One line for a Pulumi asset or archive that the core marks: only its hash differs. */

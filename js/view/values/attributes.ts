@@ -12,7 +12,7 @@ import { limitOf } from "../limits.js";
 import { sentenceOf, sentenceRow, withSentences, withStatementChanges } from "../template/access.js";
 import { dependsOnLine, isDependsOn } from "../template/bookkeeping.js";
 import type { AttributeView, ChangeView, HiddenCount, ViewOptions } from "../types.js";
-import { attributeView, needsFinding, securityAt, valueRow } from "./attribute.js";
+import { attributeView, needsFinding, securityAt, valueRow, withOneCondition } from "./attribute.js";
 import { isDocument } from "./display.js";
 import { type FoldedRows, type Folding, foldRows, isUnknown } from "./fold.js";
 import { blockOf } from "./grants.js";
@@ -53,7 +53,8 @@ export function attributesOf(
     ...attributeView(row, options, resource, sources.get(row)),
     ...(isUpdateWithValues && lacksValues(row) && { summary: "values not shown" }),
   });
-  if (options.verbose || folding.showsAll) return { attributes: shown.map(view), hidden };
+  if (options.verbose || folding.showsAll)
+    return { attributes: withOneCondition(shown, view, options), hidden };
 
   const unknown = onlyNamedRows(shown, folding.links !== undefined);
   const dependencies = isInTemplate(resource) ? shown.filter(isDependsOn) : [];
@@ -64,7 +65,11 @@ export function attributesOf(
     resource,
     options,
   );
-  const others = rest.map((row) => withSentence(view(row), sentenceOf(row, resource, options)));
+  const others = withOneCondition(
+    rest,
+    (row) => withSentence(view(row), sentenceOf(row, resource, options)),
+    options,
+  );
 
   const attributes = [...sentences, ...others];
   if (dependencies.length > 0) attributes.push(dependsOnLine(dependencies, options));

@@ -65,6 +65,21 @@ pub fn changes_digest(reviewed: &ReviewedResource, path: &Path) -> bool {
     has_own(old, new) && has_own(new, old)
 }
 
+/// Whether an attribute that is named as a content hash, such as `source_code_hash` or `checksum/config`, changes between digests of
+/// one length.
+pub fn changes_content_hash(reviewed: &ReviewedResource, path: &Path) -> bool {
+    let Some(Step::Key(name)) = path.0.last() else { return false };
+    if !name.split(['/', '-']).any(|part| ATTRIBUTES.is_content_hash(part)) {
+        return false;
+    }
+
+    let [old_length, new_length] = [&reviewed.documents.old, &reviewed.documents.new].map(|side| {
+        let text = side.raw(path.find(side)?).strip_prefix('"')?.strip_suffix('"')?;
+        text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+/=:".contains(&byte)).then_some(text.len())
+    });
+    old_length.is_some() && old_length == new_length
+}
+
 /// Whether a string has the form of an MD5 or SHA digest, in hexadecimal or in Base64.
 pub fn is_digest(json: &str) -> bool {
     let text = json.trim_matches('"');

@@ -4,7 +4,7 @@ mod assignment;
 mod current_value;
 mod location;
 
-pub use current_value::is_asset_name;
+pub use current_value::{changes_content_hash, is_asset_name};
 pub use location::passed_through;
 
 use super::attributes::{ChangedAttributes, Selection};
@@ -50,7 +50,12 @@ pub fn restore(selected: &Selection) -> Edit {
 
 /// Whether an undo would have to pin a digest that is computed from other content.
 pub fn has_new_digest(selected: &Selection) -> bool {
-    selected.attributes.iter().any(|attribute| changes_digest(&selected.changed.reviewed, attribute.path()))
+    let reviewed = &selected.changed.reviewed;
+    selected.attributes.iter().any(|attribute| {
+        let is_forcing_hash =
+            attribute.difference.forces_replace && changes_content_hash(reviewed, attribute.path());
+        is_forcing_hash || changes_digest(reviewed, attribute.path())
+    })
 }
 
 struct Restoration<'s> {
@@ -82,10 +87,14 @@ impl Restoration<'_> {
         if !self.is_undo {
             return paths;
         }
-        paths
-            .into_iter()
-            .flat_map(|path| removed_elements(differences, &path).unwrap_or(vec![path]))
-            .collect()
+
+        // A hash follows its content, so the undo of an edit beside it leaves it out.
+        if !paths.iter().all(|path| changes_content_hash(reviewed, path)) {
+            paths.retain(|path| !changes_content_hash(reviewed, path));
+        }
+        let edited_parts =
+            |path: &Path| removed_elements(differences, path).or_else(|| added_parts(differences, path));
+        paths.into_iter().flat_map(|path| edited_parts(&path).unwrap_or(vec![path])).collect()
     }
 
     /// The values to assign, without repetitions and without those inside another.
@@ -120,8 +129,19 @@ impl Restoration<'_> {
             && *form == PropertyForm::Attribute
             && was_omitted(changed.change, &changed.reviewed, path);
 
-        let value = if is_omitted { Some("null".to_owned()) } else { self.value_at(path) };
+        let value =
+            if is_omitted || self.is_added(path) { Some("null".to_owned()) } else { self.value_at(path) };
         self.selected.labeled(FixedProperty::new(&path.0, *form, value))
+    }
+
+    /// Whether a value had none before. A mask hides the new one, but not that.
+    fn is_added(&self, path: &Path) -> bool {
+        let reviewed = &self.selected.changed.reviewed;
+        let old = &reviewed.documents.old;
+        let was_null = path.find(old).is_some_and(|node| old.kind(node) == NodeKind::Null);
+        let was_absent =
+            self.differences().iter().any(|each| each.path == *path && each.kind == ChangeKind::Add);
+        self.is_undo && !reviewed.has_three_sides() && (was_null || was_absent)
     }
 
     /// The rows inside a JSON string that force the replacement. `None` if they are many, or one cannot be named with its old value.
@@ -185,4 +205,15 @@ fn removed_elements(differences: &[AssessedDifference], list: &Path) -> Option<V
         removed.push(each.path.clone());
     }
     (!removed.is_empty()).then_some(removed)
+}
+
+/// The elements or entries that a collection gains, if they are few and nothing else in it changes.
+fn added_parts(differences: &[AssessedDifference], collection: &Path) -> Option<Vec<Path>> {
+    let inside: Vec<_> = differences.iter().filter(|each| collection.contains(&each.path)).collect();
+    let only_adds = inside.iter().all(|each| each.kind == ChangeKind::Add);
+    if !only_adds || !(1..=MAX_OTHER_CHANGES).contains(&inside.len()) {
+        return None;
+    }
+
+    Some(inside.into_iter().map(|each| each.path.clone()).collect())
 }

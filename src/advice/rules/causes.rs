@@ -2,6 +2,7 @@
 
 use crate::advice::attributes::ChangedAttributes;
 use crate::advice::edit::{is_asset_name, passed_through};
+use crate::advice::ordinary::is_needless_for_cause;
 use crate::advice::situation::{Advice, Situation};
 use crate::advice::subject::Subject;
 use crate::model::ATTRIBUTES;
@@ -24,8 +25,9 @@ pub fn advise(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
         PlanCauseKind::Key => changed_key(subject, cause),
         PlanCauseKind::ModuleRemoval => removed_module(subject, cause),
         PlanCauseKind::Resource | PlanCauseKind::Shift | PlanCauseKind::Rename => None,
-    };
-    advice.map(|advice| Advice { primary: true, external_module: None, ..advice })
+    }?;
+    let primary = !is_needless_for_cause(subject.plan, cause, &advice);
+    Some(Advice { primary, external_module: None, ..advice })
 }
 
 /// Data sources wait for pending changes. Removing `depends_on` is certain to help only if the plan has the configuration.

@@ -66,6 +66,7 @@ const ATTRIBUTES: &[&[AttributeRule]] = &[
         security::second_owner,
         security::provider_default,
         security::unknown,
+        security::unset,
         security::added,
         security::secret_changed,
         provider_faults::becomes_unknown,

@@ -7,9 +7,7 @@ use crate::schema::FixedProperty;
 
 /// One attribute loses the very value that another gains. Restoring either would declare the object as something that it is not.
 pub fn moved_value(changed: &ChangedAttributes) -> Option<Advice> {
-    let selected = changed.select(&|attribute| {
-        attribute.diagnosis == Diagnosis::MovedValue && !attribute.is_security_setting
-    })?;
+    let selected = changed.select(&|attribute| attribute.diagnosis == Diagnosis::MovedValue)?;
     Some(selected.advice(Situation::MovedValue {
         properties: selected.properties(),
         can_ignore: changed.can_ignore(),

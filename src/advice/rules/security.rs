@@ -1,5 +1,5 @@
-//! Rules for real changes to credentials and security settings. They give no snippet that would undo or hide one, and an edit that
-//! none of them explains gets no advice.
+//! Rules for the changes to credentials and security settings whose undo may lower protection or restore a grant. They give the
+//! usual reading, but no snippet that would undo or hide the change. An edit that none of them explains gets no advice.
 
 use crate::advice::attributes::{ChangedAttributes, Selection, has_mask};
 use crate::advice::situation::{Advice, Situation, ValueSource};
@@ -10,6 +10,7 @@ use crate::providers::quirks::matches_glob;
 use crate::schema::Event;
 use crate::secrets::Masking;
 use json_diff::json::Document;
+use json_diff::path::Step;
 
 /// The ARN of a KMS key becomes an alias. Between templates, that can only be an edit.
 pub fn key_alias(changed: &ChangedAttributes) -> Option<Advice> {
@@ -96,6 +97,15 @@ pub fn unknown(changed: &ChangedAttributes) -> Option<Advice> {
         may_be_deferred,
         can_target: changed.can_target(),
     }))
+}
+
+/// A whole attribute becomes null. A removed element of a list, such as a firewall rule, is a revocation.
+pub fn unset(changed: &ChangedAttributes) -> Option<Advice> {
+    let selected = select(changed, &[Diagnosis::Removed], &|attribute| {
+        let is_attribute = matches!(attribute.path().0.last(), Some(Step::Key(_)));
+        is_attribute && is_unset(&changed.reviewed.documents.new, attribute.path())
+    })?;
+    Some(selected.advice(Situation::SecurityUnset { properties: selected.properties() }))
 }
 
 /// The state has no value.

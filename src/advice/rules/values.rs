@@ -2,7 +2,7 @@
 //! the rule speaks only of the attributes that share its diagnosis.
 
 use crate::advice::attributes::{ChangedAttributes, Selection, editable, push_new};
-use crate::advice::edit::{has_new_digest, restore};
+use crate::advice::edit::{changes_content_hash, has_new_digest, restore};
 use crate::advice::situation::{Advice, Edit, Situation, ValueSource};
 use crate::advice::subject::{Subject, properties_at};
 use crate::diff::decide::Documents;
@@ -90,9 +90,7 @@ pub fn template_edited(changed: &ChangedAttributes) -> Option<Advice> {
     let old = &changed.reviewed.documents.old;
     let mut values = selected.attributes.iter().filter_map(|attribute| attribute.path().find(old));
     let has_expression = values.any(|node| old.raw(node).contains("${"));
-    keep(&selected, &|edit| {
-        (!has_expression).then_some(Situation::Edited { edit, cause: None, has_provider: false })
-    })
+    keep(&selected, &|edit| (!has_expression).then_some(Situation::Edited { edit, cause: None }))
 }
 
 /// Only the line endings of a script differ, and the old one has CRLF.
@@ -252,32 +250,20 @@ pub fn lookup(changed: &ChangedAttributes) -> Option<Advice> {
 
 /// Attributes that are named as content hashes change between digests of one length. Restoring one would hide a change to the content.
 pub fn content_hash(changed: &ChangedAttributes) -> Option<Advice> {
-    let (selected, Documents { old, new, .. }) = (editable(changed)?, &changed.reviewed.documents);
-    let is_hash = |attribute: &&CausalAttribute| {
-        let lengths = [old, new].map(|side| {
-            let text = side.raw(attribute.path().find(side)?).strip_prefix('"')?.strip_suffix('"')?;
-            text.bytes()
-                .all(|byte| byte.is_ascii_alphanumeric() || b"+/=:".contains(&byte))
-                .then_some(text.len())
-        });
-        matches!(attribute.path().0.last(), Some(Step::Key(name)) if ATTRIBUTES.is_content_hash(name))
-            && lengths[0].is_some()
-            && lengths[0] == lengths[1]
-    };
-    let properties = || properties_at(selected.attributes.iter().map(|attribute| attribute.path()));
-    selected
-        .attributes
-        .iter()
-        .all(is_hash)
-        .then(|| selected.advice(Situation::ContentHash { properties: properties() }))
+    let selected = editable(changed)?;
+    let paths = || selected.attributes.iter().map(|attribute| attribute.path());
+    if !paths().all(|path| changes_content_hash(&changed.reviewed, path)) {
+        return None;
+    }
+
+    Some(selected.advice(Situation::ContentHash { properties: properties_at(paths()) }))
 }
 
 /// One value becomes another, with no sign of any cause but an edit. Undoing it claims nothing, so it covers every attribute.
 pub fn edited(changed: &ChangedAttributes) -> Option<Advice> {
     let edits = [Diagnosis::Changed, Diagnosis::MovedValue, Diagnosis::Timestamp, Diagnosis::GeneratedName];
     let selected = editable(changed).filter(|selected| selected.is(&edits) && !has_new_digest(selected))?;
-    let (cause, has_provider) = (shared_cause(&selected), has_provider(&selected));
-    keep(&selected, &|edit| Some(Situation::Edited { edit, cause, has_provider }))
+    keep(&selected, &|edit| Some(Situation::Edited { edit, cause: shared_cause(&selected) }))
 }
 
 /// Whether the values reach a service, unlike those that only trigger a replacement.
@@ -289,8 +275,7 @@ fn has_provider(Selection { changed, attributes, .. }: &Selection) -> bool {
 
 fn restore_unnamed(changed: &ChangedAttributes, properties: Vec<FixedProperty>) -> Advice {
     let edit = Edit { properties, ..Edit::default() };
-    let has_provider = changed.change.tool.has_providers && !ATTRIBUTES.is_local(&changed.change.r#type);
-    changed.advice(Situation::Edited { edit, cause: None, has_provider })
+    changed.advice(Situation::Edited { edit, cause: None })
 }
 
 /// The editable attributes with these diagnoses, if the most significant one is among them.

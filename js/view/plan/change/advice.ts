@@ -20,7 +20,7 @@ import { displayName } from "../resource/labels.js";
 export interface AdviceOptions extends ViewOptions {
   /** The code and steps that the report has already shown, each with its resource. Applying a snippet twice can fail. */
   shownAdvice?: Map<string, string>;
-  /** Whether the input is so small that its user is asking why, and wants advice on every change. */
+  /** Whether the input is so small that its user is asking why, and wants a reading of every symptom. */
   isQuestion?: boolean;
   /** Whether the input is an excerpt of a plan. Its reader gets the steps of a migration only on request. */
   isFragment?: boolean;
@@ -92,8 +92,10 @@ function withoutRepetition(advice: AdviceView, root: Resource, options: AdviceOp
 }
 
 /** The advice for an edit as a whole. */
-export const causeAdvice = ({ fixes }: PlanCause, root: Resource): AdviceView[] =>
-  fixes.map((fix) => fixView(fix, { roots: [root], dependents: [] }, {}));
+export const causeAdvice = ({ fixes }: PlanCause, root: Resource, { verbose }: ViewOptions): AdviceView[] =>
+  fixes
+    .filter(({ primary }) => primary || verbose)
+    .map((fix) => fixView(fix, { roots: [root], dependents: [] }, {}));
 
 /** A dependent inherits the fix for the root of its cascade. */
 function subjectOf({ kind, when, address }: Fix, root: Resource, valuesDiffer: boolean): string | null {

@@ -40,7 +40,6 @@ import { withCounterpart } from "./counterpart.js";
 import { effectsView } from "./effects.js";
 import { withKeyLines } from "./key-lines.js";
 import { groupValues, moveNote } from "./members.js";
-import { unexplainedAdvice } from "./unexplained.js";
 
 /** The updates that a deferral causes do not depend on the resources that it replaces. */
 const DEFERRAL_NODE = {
@@ -157,10 +156,8 @@ export function groupAdvice(group: ChangeGroup, options: ChangeOptions, valuesDi
   const [root] = group.roots;
   if (!modifiesObject(root) && happensTo(root).action !== "forget") return [];
 
-  const forCauses = group.causes.flatMap((cause) => causeAdvice(cause, root));
-  const fallback =
-    options.isQuestion && forCauses.length === 0 ? unexplainedAdvice(group, options.isFragment) : [];
-  return [...forCauses, ...fallback, ...adviceFor(group, options, valuesDiffer)];
+  const forCauses = group.causes.flatMap((cause) => causeAdvice(cause, root, options));
+  return [...forCauses, ...adviceFor(group, options, valuesDiffer)];
 }
 
 function titleOf(

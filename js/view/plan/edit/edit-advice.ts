@@ -20,7 +20,7 @@ export function editAdvice(
 ): AdviceView[] {
   if (isPast(roots[0])) return [];
 
-  const forCause = causeAdvice(cause, roots[0]);
+  const forCause = causeAdvice(cause, roots[0], options);
 
   const kinds = [...groupBy(roots, (root) => `${root.type} ${impactKey(root)}`).values()];
   // Each shifted list has its own moves, and none may be left out.

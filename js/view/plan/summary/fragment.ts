@@ -1,7 +1,10 @@
 // A fragment is normal input: one note says that it is partial. Only a gate makes that an error.
 
 import type { Diagnostic } from "../../../generated/types.js";
-import type { PlainPlan } from "../../../model/report.js";
+import { hasAction } from "../../../model/actions.js";
+import { lacksValues } from "../../../model/labels.js";
+import type { PlainPlan, Resource } from "../../../model/report.js";
+import { rowsOf } from "../../../model/rows.js";
 import { WITHOUT_VALUES } from "../../../tools/index.js";
 import type { ViewOptions } from "../../types.js";
 
@@ -38,8 +41,21 @@ export function shownDiagnostics(report: PlainPlan, options: ViewOptions = {}): 
     (each): Diagnostic => (isFragment && isFragmentError(each) ? { ...each, severity: "note" } : each),
   );
   if (options.verbose) return all;
-  const notes = all.filter(({ code, severity }) => severity === "note" && INPUT_NOTES.includes(code));
+
+  const relevant = all.filter(({ code }) => code !== "plan-text" || isWithoutValues(report));
+  const notes = relevant.filter(({ code, severity }) => severity === "note" && INPUT_NOTES.includes(code));
   const [first] = INPUT_NOTES.flatMap((code) => notes.find((note) => note.code === code) ?? []);
   const hidden = new Set(notes.filter((note) => note !== first));
-  return all.filter((each) => !hidden.has(each));
+  return relevant.filter((each) => !hidden.has(each));
 }
+
+/** Whether the input names changes, but shows none of their values. Only then is a better format worth a note. */
+function isWithoutValues({ format, resources }: PlainPlan): boolean {
+  if (WITHOUT_VALUES.includes(format)) return true;
+
+  const changes = resources.filter(hasAction);
+  return changes.length > 0 && !changes.some(showsValues);
+}
+
+const showsValues = (resource: Resource): boolean =>
+  resource.values.length > 0 || !rowsOf(resource).every(lacksValues);
