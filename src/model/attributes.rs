@@ -18,6 +18,8 @@ pub struct AttributeConventions {
     pub identities: Vec<String>,
     /// Display names, which need not be unique.
     pub names: Vec<String>,
+    /// The attributes that hold the IP address that a resource reserves, as `type.name`.
+    addresses: Vec<String>,
     /// Values too common to be evidence of a rename.
     pub common_values: Vec<String>,
     /// The regions and accounts that a move cannot cross.
@@ -149,6 +151,11 @@ impl AttributeConventions {
         self.updatable
             .iter()
             .any(|each| each == attribute || each.split_once('.') == Some((resource_type, attribute)))
+    }
+
+    pub fn is_address(&self, resource_type: &str, path: &Path) -> bool {
+        let [Step::Key(name)] = &path.0[..] else { return false };
+        self.addresses.iter().any(|each| each.split_once('.') == Some((resource_type, name)))
     }
 
     pub fn is_generated(&self, resource_type: &str) -> bool {

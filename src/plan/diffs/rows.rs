@@ -4,16 +4,19 @@ use crate::diff::decide::{limits, visible_part};
 use crate::model::{ResourceChange, Section};
 use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
-use crate::plan::values::computed::is_computed;
+use crate::plan::values::computed::{is_computed, is_computed_block};
 use crate::providers::quirks::fold_name;
 use crate::report::markers::remove_markers;
 use crate::report::{AssessedDifference, ReviewedResource, RowFacts, clear_member_order};
-use crate::schema::{Action, AddressMove, Cause, ChangeKind, Classification, DiffRow, Event, ReallyChanges};
+use crate::schema::{
+    Action, AddressMove, Cause, ChangeKind, Classification, DiffRow, Event, ReallyChanges, ShownValue,
+    ValueType,
+};
 use crate::secret_names::NameKind;
 use crate::syntax::cursor::Cursor;
 use indexmap::IndexSet;
 use json_diff::json::{Limits, quoted};
-use json_diff::path::{Path, Step};
+use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value;
 
@@ -41,6 +44,12 @@ impl ReviewedPlan {
         let mut rows = reviewed.rows(differences, facts);
         rows.iter_mut().for_each(clear_member_order);
         mark_rows(change, &mut rows);
+        match self.happens(id) {
+            Action::Replace => mark_computed_blocks(change, &reviewed, &mut rows),
+            Action::Delete => rows.iter_mut().for_each(|row| drop_absent_output(&mut row.new)),
+            Action::Create => rows.iter_mut().for_each(|row| drop_absent_output(&mut row.old)),
+            _ => {}
+        }
         rows.extend(valueless_rows(change, &reviewed, differences));
         if matches!(self.happens(id), Action::Update | Action::Replace) {
             rows.extend(provider_row(change, &reviewed));
@@ -72,6 +81,28 @@ pub(super) fn mark_rows(change: &ResourceChange, rows: &mut [DiffRow]) {
         row.old.iter_mut().chain(&mut row.new).for_each(remove_markers);
         row.mark = (change.tool.mark_row)(&change.r#type, row);
     }
+}
+
+/// Marks the rows of the blocks that the provider adds to a new object.
+pub(super) fn mark_computed_blocks(
+    change: &ResourceChange,
+    reviewed: &ReviewedResource,
+    rows: &mut [DiffRow],
+) {
+    for row in rows {
+        let is_block =
+            row.new.as_ref().is_some_and(|new| matches!(new.r#type, ValueType::List | ValueType::Map));
+        let was_unset = row.old.as_ref().is_none_or(|old| old.r#type == ValueType::Null);
+        if is_block && was_unset && !row.forces_replace {
+            let path = Path::parse(&row.path, PathSyntax::Own);
+            row.computed |= path.is_ok_and(|path| is_computed_block(change, reviewed, &path));
+        }
+    }
+}
+
+/// A plan writes null for the side on which an output does not exist.
+fn drop_absent_output(side: &mut Option<ShownValue>) {
+    side.take_if(|value| value.r#type == ValueType::Null);
 }
 
 /// A row for each attribute that the input names as changed without its values, as a change set does by default.

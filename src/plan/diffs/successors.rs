@@ -1,11 +1,12 @@
 //! Compares an object with the one that takes its place under another address, key or index.
 
-use super::rows::mark_rows;
+use super::rows::{mark_computed_blocks, mark_rows};
 use super::swap_rows::complete_swap;
 use crate::model::{ATTRIBUTES, ChangeValues, ResourceChange, SideSpans};
 use crate::plan::ReviewedPlan;
 use crate::plan::evaluate::resource::DependencyEffects;
 use crate::plan::id::ChangeId;
+use crate::plan::renames::without_last_key;
 use crate::plan::values::attribute_values::values_of_side;
 use crate::report::{AssessedDifference, ReviewedResource, RowFacts};
 use crate::schema::{
@@ -47,7 +48,10 @@ impl ReviewedPlan {
         });
 
         // A reference to another new object is unknown, but a document may have been edited too. So may any argument of a swap.
-        let is_swap = paired.is_some_and(|paired| paired.relation == CounterpartRelation::Swap);
+        let is_swap = match paired {
+            Some(paired) => paired.relation == CounterpartRelation::Swap,
+            None => self.is_other_instance(index, successor),
+        };
         let is_computed = |difference: &AssessedDifference| {
             if is_swap && is_argument(&difference.path, new, &reviewed) {
                 return false;
@@ -60,6 +64,7 @@ impl ReviewedPlan {
         let mut rows = reviewed
             .rows(&differences, RowFacts { is_computed: &is_computed, is_open: &|_| false, states: None });
         mark_rows(old, &mut rows);
+        mark_computed_blocks(new, &reviewed, &mut rows);
         for row in &mut rows {
             row.findings.clear();
             row.forces_replace = false;
@@ -71,6 +76,15 @@ impl ReviewedPlan {
             return Some(complete_swap(rows, &with_origins(before, &self.attribute_values(index)), after));
         }
         Some(rows)
+    }
+
+    /// Whether a created instance of the same resource has another key, and no move keeps the old object. They may be unrelated.
+    fn is_other_instance(&self, deleted: ChangeId, created: ChangeId) -> bool {
+        let [old, new] = [deleted, created].map(|id| &self.changes()[id].address);
+        self.happens(deleted) == Action::Delete
+            && self.happens(created) == Action::Create
+            && without_last_key(old) == without_last_key(new)
+            && self.by_counterpart(deleted, Action::Delete).is_none()
     }
 
     fn find_successors(&self) -> BTreeMap<ChangeId, ChangeId> {

@@ -159,6 +159,9 @@ impl MoveEvidence {
         }
 
         // Nothing links the two, so only their resemblance is left.
+        if self.is_other_item(object, slot) {
+            return None;
+        }
         if self.is_distinguished() {
             let is_similar = self.weight > 0 && (is_near || is_distinct);
             return if is_similar { ask(MoveDoubt::ValuesDiffer) } else { None };
@@ -173,6 +176,13 @@ impl MoveEvidence {
             return likely;
         }
         if self.weight > 0 { ask(MoveDoubt::Ambiguous) } else { None }
+    }
+
+    /// Whether the instances of two keys differ in a value that may force replacement, as two members of a team do.
+    fn is_other_item(&self, object: &Object, slot: &Object) -> bool {
+        object.change.name == slot.change.name
+            && has_other_key(object, slot)
+            && self.comparison.distinguishing().any(|difference| difference.forcing > Forcing::Never)
     }
 
     /// Whether the user's own values, and not only settings, select a generated value.

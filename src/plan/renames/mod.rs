@@ -34,6 +34,7 @@ mod sets;
 mod shifts;
 mod simulation;
 
+pub use blocks::without_last_key;
 pub use comparison::SlotComparison;
 pub use decision::{MoveKind, MoveSet, Moves};
 pub use matching::{MatchedChange, Matching};

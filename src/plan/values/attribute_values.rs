@@ -1,6 +1,6 @@
 //! Lists the attributes of a resource that is created or destroyed, which has no differences to show them.
 
-use super::computed::is_derived;
+use super::computed::{is_computed_block, is_derived};
 use crate::model::{ATTRIBUTES, ResourceChange, Section};
 use crate::normalize::is_empty;
 use crate::plan::ReviewedPlan;
@@ -95,6 +95,7 @@ impl ValueLister<'_> {
         if self.is_created
             && is_element(path)
             && inside.iter().all(|each| each.origin != AttributeOrigin::Set)
+            && !is_computed_block(self.change, self.reviewed, path)
         {
             match inside.first_mut() {
                 Some(first) => first.origin = AttributeOrigin::Set,
@@ -212,9 +213,10 @@ impl ValueLister<'_> {
                 AttributeOrigin::Default
             };
         }
-        // The ID identifies the object that is destroyed.
+        // These identify the object that is destroyed.
+        let is_identifier = name == "id" || ATTRIBUTES.is_address(&self.change.r#type, path);
         let is_read_only = !self.is_created && facts.is_some_and(|facts| facts.is_read_only(path));
-        if name != "id" && (is_derived(&name) || is_read_only) {
+        if !is_identifier && (is_derived(&name) || is_read_only) {
             return AttributeOrigin::Computed;
         }
 

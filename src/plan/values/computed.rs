@@ -3,7 +3,9 @@
 use crate::model::{ATTRIBUTES, ResourceChange, WrittenResource, is_zero};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::Action;
+use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
+use json_diff::pulumi_value;
 
 /// Whether an unknown value comes from the provider rather than from the configuration.
 pub fn is_computed(
@@ -18,6 +20,11 @@ pub fn is_computed(
     // Other tools list only the inputs.
     if !change.tool.plans_state {
         return difference.consequence.is_some();
+    }
+
+    // The address that a replacement gives up stays visible.
+    if ATTRIBUTES.is_address(&change.r#type, path) && !is_zero(&reviewed.documents.old, path) {
+        return false;
     }
 
     // Use the best evidence available: provider facts, then the configuration, then a guess.
@@ -42,6 +49,28 @@ pub fn is_computed(
         lacks_facts && path.0.len() > 2 && reviewed.knowledge().security_sensitive(path).is_some();
     let is_presumed_computed = change.stated_action() != Some(Action::Update) && !is_in_security_rule;
     is_presumed_computed || is_output_only(reviewed, difference)
+}
+
+/// Whether a block of a new object has only unknown values, and nothing suggests that the configuration declares it.
+pub fn is_computed_block(change: &ResourceChange, reviewed: &ReviewedResource, path: &Path) -> bool {
+    let new = &reviewed.documents.new;
+    if !change.tool.plans_state || !path.find(new).is_some_and(|node| is_wholly_unknown(new, node)) {
+        return false;
+    }
+
+    let facts_for_path = reviewed.type_facts.as_ref().filter(|facts| facts.can_force(path).is_some());
+    let is_argument = facts_for_path.is_some_and(|facts| !facts.is_computed(path));
+    let is_written = change.written.as_ref().is_some_and(|written| {
+        written.has_block(&path.0) || written.has_attribute(&path.0) || is_inside_argument(written, path)
+    });
+    !is_argument && !is_written && reviewed.knowledge().security_sensitive(path).is_none()
+}
+
+fn is_wholly_unknown(document: &Document, node: NodeId) -> bool {
+    let has_value =
+        |inner: &NodeId| !matches!(document.kind(*inner), NodeKind::List | NodeKind::Map | NodeKind::Null);
+    let mut values = document.descendants(node).filter(has_value).peekable();
+    values.peek().is_some() && values.all(|value| pulumi_value::is_unknown(document, value))
 }
 
 /// Whether the configuration sets a value that encloses the path's last key, such as `tags` for `tags.Name`.

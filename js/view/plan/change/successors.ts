@@ -1,15 +1,16 @@
 // Compares a destroyed resource with the one that is created in its place.
 
 import type { DiffRow } from "../../../generated/types.js";
-import { happensTo, isInTemplate } from "../../../model/actions.js";
+import { happensTo, isInTemplate, isRevision } from "../../../model/actions.js";
 import type { PlanCause, Resource } from "../../../model/report.js";
 import { covers, rowsBetweenValues } from "../../../model/rows.js";
 import { groupBy } from "../../../text/collections.js";
 import { INSTANCE_KEY } from "../../../text/names.js";
 import { pluralize } from "../../../text/strings.js";
+import { withoutLastKey } from "../../../tools/terraform-address.js";
 import { limitOf } from "../../limits.js";
 import type { AttributeView, DiffLine, ViewOptions } from "../../types.js";
-import { attributeView, valueRow } from "../../values/attribute.js";
+import { attributeView, valueRow, withOneCondition } from "../../values/attribute.js";
 import type { DiffView } from "../../values/attributes.js";
 import {
   type FoldedRows,
@@ -64,6 +65,9 @@ export function successorDiff(
   if (successor === undefined) return { attributes: [], hidden: [] };
 
   const rows = old.successorRows ?? rowsBetweenValues(old, successor);
+  if (cause.kind === "key" && withoutLastKey(old.address) === withoutLastKey(successor.address))
+    return counterpartDiff(old, successor, options);
+
   const references = new Set(rows.flatMap((row) => row.old?.text?.match(/(?<=\$\{)\w+/g) ?? []));
   const substitutions = [...references].map((id) => ({ old: `\${${id}`, now: `\${${newIds.get(id) ?? id}` }));
   if (cause.kind === "key")
@@ -73,20 +77,28 @@ export function successorDiff(
     limit: limitOf("attributes", options),
     substitutions,
   });
-  return { attributes: shown.map((row) => attributeView(row, options, successor)), hidden };
+  return {
+    attributes: withOneCondition(shown, (row) => attributeView(row, options, successor), options),
+    hidden,
+  };
 }
 
-/** Compares the halves of a new revision or a swap. A swap also lists the values that stay, because it shows a creation. */
+/**
+ * Compares the halves of a new revision, of a swap, or two instances of one resource. The last two also list the values
+ * that stay, because they show a creation.
+ */
 export function counterpartDiff(old: Resource, created: Resource, options: ViewOptions): DiffView {
   const byUse = groupBy(old.successorRows ?? rowsBetweenValues(old, created), isUnchangedValue);
   const { shown, hidden } = foldSuccessorRows(byUse.get(false) ?? [], [old, created], {
     limit: Infinity,
-    keepsOldValues: old.counterpart?.relation === "swap",
+    keepsOldValues: !isRevision(old),
   });
 
   // Without a new value beside it, an old one would be abbreviated.
-  const changed = shown.map((row) =>
-    attributeView(row, isUnknown(row) ? { ...options, verbose: true } : options, created),
+  const changed = withOneCondition(
+    shown,
+    (row) => attributeView(row, isUnknown(row) ? { ...options, verbose: true } : options, created),
+    options,
   );
   const unchanged = (byUse.get(true) ?? []).map((row) => unchangedView(row, options));
   return { attributes: [...changed, ...unchanged], hidden };
