@@ -62,15 +62,17 @@ pub fn provider_in(reference: &str) -> Option<String> {
     reference.rsplit_once("::").map(|(urn, _)| urn.to_owned())
 }
 
-/// Whether the engine created the provider at an address, for the resources that name none.
+/// Whether the engine takes the provider at an address for one of its own, which it creates for the resources that name none.
 pub fn is_default_provider(address: &str) -> bool {
-    let types = fields(address).map_or(address, |[_, _, types, _]| types);
-    let Place { module, name, .. } = place(address);
-    types.starts_with(PROVIDER_TYPE) && module.is_empty() && is_default_name(&name)
+    let qualified =
+        fields(address).map(|[_, _, types, name]| (types, name)).or_else(|| address.split_once("::"));
+    let is_provider =
+        |types: &str| types.rsplit('$').next().is_some_and(|own| own.starts_with(PROVIDER_TYPE));
+    qualified.is_some_and(|(types, name)| is_provider(types) && name.starts_with("default"))
 }
 
-/// The engine's name for a provider ends with the version, as in `default_6_0_2`.
-fn is_default_name(name: &str) -> bool {
+/// Whether a name is `default` with at most a version, as in `default_6_0_2`. An explicit provider may be called `default_east`.
+fn names_version(name: &str) -> bool {
     name == "default" || name.strip_prefix("default_").is_some_and(|rest| rest.starts_with(char::is_numeric))
 }
 
@@ -82,7 +84,7 @@ pub fn provider_change(old: &str, new: &str) -> ProviderChange {
     let names = AddressMove { from: place(&old).name, to: place(&new).name };
     if old == new {
         ProviderChange::Replacement
-    } else if is_default_name(&names.from) && is_default_name(&names.to) {
+    } else if names_version(&names.from) && names_version(&names.to) {
         ProviderChange::Upgrade(names)
     } else {
         ProviderChange::Switch(names)
