@@ -26,6 +26,8 @@ pub struct ToolProfile {
     pub plans_state: bool,
     /// Whether the apply diffs again once unknown values are known, which can cancel a replacement.
     pub diffs_on_apply: bool,
+    /// Whether its providers may mark every member of an edited list element as changed.
+    pub marks_whole_elements: bool,
     /// Whether a replacement can propagate to dependents without a stated reason.
     pub cascades_silently: bool,
     /// Whether its types may be spelled as those of any other tool. They hold the same data, but have none of that tool's defaults.
@@ -82,6 +84,7 @@ impl ToolProfile {
         late_read_reason: None,
         plans_state: false,
         diffs_on_apply: false,
+        marks_whole_elements: false,
         cascades_silently: true,
         borrows_types: false,
         has_providers: true,

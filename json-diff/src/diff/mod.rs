@@ -6,6 +6,7 @@
 mod content_pairing;
 mod document_pairs;
 mod fingerprint;
+mod gaps;
 mod list_matching;
 mod members;
 mod path_tree;
@@ -14,6 +15,7 @@ mod walk;
 pub use content_pairing::{PairedElement, pair_by_content};
 pub use document_pairs::{DocumentPair, DocumentPairs, DocumentRefs, PairId, PathId, Side, SideNode};
 pub use fingerprint::HIDDEN_MEMBERS;
+pub use gaps::{GAP, are_shifted, has_gaps, pair_as_printed, without_gaps};
 pub use list_matching::ListMode;
 pub use members::repeated_keys;
 pub use path_tree::{NodePair, PathPart, PathTree, PathTreeMark, new_key, old_key};

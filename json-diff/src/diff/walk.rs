@@ -1,6 +1,7 @@
 //! Traverses both documents together, skipping equal subtrees.
 
 use super::document_pairs::PathId;
+use super::gaps::{are_shifted, has_gaps, pair_as_printed};
 use super::list_matching::{ListMode, match_elements};
 use super::members::{MatchState, PairedMembers};
 use super::path_tree::{NodePair, PathPart, PathTree, new_key, old_key};
@@ -291,6 +292,10 @@ impl<'d, 'p> Walk<'d, 'p> {
     }
 
     fn list(&mut self, open: OpenPair) {
+        if has_gaps(self.documents.old, open.old) && has_gaps(self.documents.new, open.new) {
+            return self.list_with_gaps(open);
+        }
+
         let (first, paths, unchanged) = (self.open.len(), self.paths.mark(), self.found.unchanged);
         let same = self.same.as_ref().map_or(0, Vec::len);
         let may_shift = self.elements_by_position(open) && self.lists == ListMode::Shifts;
@@ -303,6 +308,20 @@ impl<'d, 'p> Walk<'d, 'p> {
             for (index, values) in elements {
                 self.element(open, index, values);
             }
+        }
+        self.reverse_from(first);
+    }
+
+    #[cold]
+    fn list_with_gaps(&mut self, open: OpenPair) {
+        let elements = pair_as_printed(self.documents, open.old, open.new);
+        if self.lists == ListMode::Shifts && are_shifted(&elements) {
+            self.found.shifts.push(open.path);
+        }
+
+        let first = self.open.len();
+        for element in elements {
+            self.element(open, element.index, element.values);
         }
         self.reverse_from(first);
     }

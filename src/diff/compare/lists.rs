@@ -6,7 +6,7 @@ use super::pairing::Pairing;
 use crate::normalize;
 use crate::rules::{EqualityWord, Scope, Term, Word, has_equality};
 use json_diff::diagnostic::Code;
-use json_diff::diff::{DiffSite, DocumentPair, NodePair, PathId, PathPart, new_key, old_key};
+use json_diff::diff::{DiffSite, DocumentPair, NodePair, PathId, PathPart, new_key, old_key, without_gaps};
 use json_diff::json::{self, Document, Member, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Dialect};
 use json_diff::path_set::ReachedStep;
@@ -29,7 +29,10 @@ impl Differences {
 
         for index in 0..olds.len().max(news.len()) {
             let values = NodePair { old: olds.get(index).copied(), new: news.get(index).copied() };
-            self.compare_element(base, PathPart::Index(index as u32), values);
+            let values = without_gaps(self.pairs.documents(self.paths.pair_of(base)), values);
+            if values.old.or(values.new).is_some() {
+                self.compare_element(base, PathPart::Index(index as u32), values);
+            }
         }
         false
     }

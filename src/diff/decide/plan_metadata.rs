@@ -22,6 +22,10 @@ pub struct PlanMetadata {
     pub replace_paths: PatternSet,
     /// Paths that the plan marks as changed; `None` if the format omits them.
     pub changed_paths: Option<PatternSet>,
+    /// Members that text marks as added or removed, but prints as null.
+    pub marked_nulls: PatternSet,
+    /// Whether the plan may mark every member of an edited list element as changed.
+    pub marks_whole_elements: bool,
     /// Paths of secret values.
     pub secrets: PatternSet,
     /// Paths that the tool does not display, not even their keys: secrets, and values that the user hides.

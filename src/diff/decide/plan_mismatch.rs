@@ -5,9 +5,12 @@ use super::effect::SiteDecision;
 use super::hidden::visible_part;
 use super::plan_metadata::{PlanMetadata, PlanMismatch};
 use crate::diff::compare::Differences;
+use crate::schema::Classification;
 use json_diff::diff::DiffSite;
-use json_diff::path::Path;
+use json_diff::json::{Document, NodeKind};
+use json_diff::path::{Path, Step};
 use json_diff::path_set::PatternSet;
+use json_diff::pulumi_value::has_opaque;
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
@@ -24,22 +27,80 @@ pub fn plan_mismatch(
         decisions.iter().zip(sites).filter(|(decision, _)| decision.is_difference()).collect();
     let sites = || found.iter().map(|(_, site)| *site);
 
+    let edited = LazyCell::new(|| EditedElements::new(plan_metadata, differences, &found));
     let unseen_changed_paths = changed_paths.as_ref().map_or_else(Vec::new, |changed_paths| {
         // A property on neither side is computed, and changes as a consequence.
         let inputs = LazyCell::new(|| top_level_names(documents));
         unseen(changed_paths, differences, sites())
             .filter(|path| !replace_paths.end_at(path) && inputs.contains(&path.first_name()))
-            .map(|path| visible_part(path, plan_metadata))
+            .filter(|path| !is_equal_member(path, &edited.all, plan_metadata, documents))
             .collect()
     });
+    let unseen_nulls = unseen(&plan_metadata.marked_nulls, differences, sites());
+    let unseen_nulls = unseen_nulls.filter(|path| !replace_paths.end_at(path));
+    let unseen_replace_paths = unseen(replace_paths, differences, sites())
+        .filter(|path| !is_equal_member(path, &edited.forcing, plan_metadata, documents));
 
+    let visible = |path| visible_part(path, plan_metadata);
     PlanMismatch {
         differs: found.iter().any(|(decision, _)| !decision.is_consequence),
-        unseen_replace_paths: unseen(replace_paths, differences, sites())
-            .map(|path| visible_part(path, plan_metadata))
-            .collect(),
-        unseen_changed_paths,
+        unseen_replace_paths: unseen_replace_paths.map(visible).collect(),
+        unseen_changed_paths: unseen_changed_paths.into_iter().chain(unseen_nulls).map(visible).collect(),
     }
+}
+
+/// The list elements that contain a difference, if the plan may mark their other members too.
+#[derive(Default)]
+struct EditedElements {
+    all: BTreeSet<Path>,
+    /// Those in which a difference forces replacement.
+    forcing: BTreeSet<Path>,
+}
+
+impl EditedElements {
+    fn new(
+        plan_metadata: &PlanMetadata,
+        differences: &Differences,
+        found: &[(&SiteDecision, DiffSite)],
+    ) -> Self {
+        let mut edited = EditedElements::default();
+        if !plan_metadata.marks_whole_elements {
+            return edited;
+        }
+
+        // A secret on both sides is no evidence of an edit.
+        for (_, site) in
+            found.iter().filter(|(decision, _)| decision.classification != Classification::Masked)
+        {
+            let path = differences.paths.positional(&differences.pairs, site.path);
+            if plan_metadata.replace_paths.cover(&path) {
+                edited.forcing.extend(enclosing_elements(&path));
+            }
+            edited.all.extend(enclosing_elements(&path));
+        }
+        edited
+    }
+}
+
+fn enclosing_elements(path: &Path) -> impl Iterator<Item = Path> {
+    let ends = (1..path.0.len()).filter(|end| matches!(path.0[end - 1], Step::Index(_)));
+    ends.map(|end| Path(path.0[..end].to_vec()))
+}
+
+/// Whether a path without a difference has a visible value on both sides, inside one of the `edited` elements.
+fn is_equal_member(
+    path: &Path,
+    edited: &BTreeSet<Path>,
+    plan_metadata: &PlanMetadata,
+    documents: &Documents,
+) -> bool {
+    let is_visible = |side: &Document| {
+        path.find(side).is_some_and(|node| side.kind(node) != NodeKind::Null && !has_opaque(side, node))
+    };
+    enclosing_elements(path).any(|element| edited.contains(&element))
+        && !plan_metadata.hidden.meet(path)
+        && is_visible(&documents.old)
+        && is_visible(&documents.new)
 }
 
 /// The paths with no difference at, below or above them.

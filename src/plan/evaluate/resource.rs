@@ -1,5 +1,6 @@
 //! Evaluates one resource from its values, rules and plan metadata.
 
+use super::certainty::certainty;
 use super::listed_state::listed_state;
 use super::state_values::with_state_values;
 use crate::diff::decide::{
@@ -11,7 +12,7 @@ use crate::plan::id::ChangeId;
 use crate::providers::facts::TypeFacts;
 use crate::report::{DisplayContext, ExplainedDecision, ReviewCache, ReviewedResource};
 use crate::rules::{Rules, Term};
-use crate::schema::{Action, Certainty, Counts, Options, Outcome, ReplaceOrder, Resource, Verdict};
+use crate::schema::{Action, Certainty, Options, Outcome, ReplaceOrder, Resource, Verdict};
 use json_diff::diagnostic::{Problem, Span};
 use json_diff::diff::ListMode;
 use json_diff::json::{self, Document, Limits, NodeId, ParseFailure, Source};
@@ -53,17 +54,18 @@ impl ResourceOutcome {
         let change = &plan.changes[index];
         let resource = reviewed.map_or_else(|| unreadable(change), ReviewedResource::resource);
         ResourceOutcome {
+            resource: described(plan, index, resource, reviewed.map(|reviewed| &**reviewed.decision())),
             effects,
             finding_count: reviewed.map_or(0, ReviewedResource::finding_count),
+            first_finding: 0,
             is_readable: reviewed.is_some(),
             has_known_change: reviewed.is_some_and(|reviewed| reviewed.decision().has_known_change()),
-            ..ResourceOutcome::without_findings(plan, index, resource)
         }
     }
 
     pub fn without_findings(plan: &Plan, index: ChangeId, resource: Resource) -> ResourceOutcome {
         ResourceOutcome {
-            resource: described(plan, index, resource),
+            resource: described(plan, index, resource, None),
             effects: DependencyEffects::default(),
             finding_count: 0,
             first_finding: 0,
@@ -150,6 +152,8 @@ fn plan_metadata(
         other_reasons: change.other_reasons.clone(),
         replace_paths: change.replace_paths.iter().cloned().collect(),
         changed_paths: change.changed_paths.as_ref().map(|names| names.iter().cloned().collect()),
+        marked_nulls: marked_nulls(change, documents),
+        marks_whole_elements: change.tool.marks_whole_elements,
         hidden: secrets
             .iter()
             .chain(&change.hidden_paths)
@@ -182,6 +186,15 @@ fn plan_metadata(
         has_elided_values: change.has_elided_values(),
         counts_removed_keys: plan.sides == ComparedSides::Printed,
     }
+}
+
+/// The hidden changes at which one side has a null, and the other has nothing.
+fn marked_nulls(change: &ResourceChange, documents: &Documents) -> PatternSet {
+    let is_lone_null = |path: &&Path| {
+        let kinds = [&documents.old, &documents.new].map(|side| path.find(side).map(|node| side.kind(node)));
+        matches!(kinds, [Some(json::NodeKind::Null), None] | [None, Some(json::NodeKind::Null)])
+    };
+    change.hidden_changes.iter().map(|(path, _)| path).filter(is_lone_null).cloned().collect()
 }
 
 /// The facts that apply to each change, without the resource-level ones.
@@ -289,7 +302,12 @@ fn consequences(plan: &Plan, documents: &Documents, change: &ResourceChange) -> 
 }
 
 /// Adds plan metadata to a resource.
-fn described(plan: &Plan, index: ChangeId, resource: Resource) -> Resource {
+fn described(
+    plan: &Plan,
+    index: ChangeId,
+    resource: Resource,
+    decision: Option<&ResourceDecision>,
+) -> Resource {
     let change = &plan.changes[index];
     let replaces = resource.verdict.action == Action::Replace;
     let order = change.stated.as_ref().and_then(|stated| stated.order);
@@ -300,7 +318,7 @@ fn described(plan: &Plan, index: ChangeId, resource: Resource) -> Resource {
     let mut happens = change
         .stated
         .as_ref()
-        .map(|stated| stated.happens(certainty(plan, change, stated.action, &resource)));
+        .map(|stated| stated.happens(certainty(plan, change, stated.action, &resource.counts, decision)));
     // A log says that an object was deleted. Two states show only that it left the state.
     let is_log = plan.is_past && plan.sides != ComparedSides::States;
     if is_log && let Some(deletion) = happens.as_mut().filter(|happens| happens.action == Action::Delete) {
@@ -326,28 +344,6 @@ fn described(plan: &Plan, index: ChangeId, resource: Resource) -> Resource {
         },
         ..resource
     }
-}
-
-/// Whether the planned action is certain. Terraform replaces without waiting for unknown values, but skips an update
-/// that turns out to be a no-op. Pulumi diffs again once unknown values are known.
-fn certainty(plan: &Plan, change: &ResourceChange, action: Action, resource: &Resource) -> Certainty {
-    // A failed step may have taken effect in part.
-    if change.has_failed {
-        return Certainty::Possible;
-    }
-    if plan.has_happened(change) {
-        return Certainty::Past;
-    }
-    if let Some(certainty) = change.certainty {
-        return certainty;
-    }
-    let Counts { real, spurious, masked, unknown, .. } = resource.counts;
-    let may_be_skipped = if change.tool.diffs_on_apply {
-        matches!(action, Action::Update | Action::Replace)
-    } else {
-        action == Action::Update && real + spurious + masked == 0 && !change.has_unseen_changes()
-    };
-    if may_be_skipped && unknown > 0 { Certainty::Possible } else { Certainty::Definite }
 }
 
 /// The fallback for a resource with unreadable values.

@@ -7,7 +7,7 @@ use crate::report::differences::AssessedDifference;
 use crate::report::explained_decision::ExplainedDecision;
 use crate::schema::{Cause, Classification, Finding, MaskReason, ReallyChanges, ShownValue};
 use json_diff::json::{Document, LineIndex, NodeId, NodeKind};
-use json_diff::kinds::ValueType;
+use json_diff::kinds::{ChangeKind, ValueType};
 use json_diff::path::Path;
 
 pub fn count(decision: &ResourceDecision) -> u32 {
@@ -28,8 +28,15 @@ pub fn assess_differences(decision: &ResourceDecision, documents: &Documents) ->
         } else {
             (Classification::Unknown, Cause::Contract)
         };
+        let kind = match sides {
+            _ if !decision.plan_metadata.marked_nulls.end_at(path) => ChangeKind::Update,
+            [(_, None), _] => ChangeKind::Add,
+            _ => ChangeKind::Delete,
+        };
+
         let assessment = ReallyChanges::Unknown.into();
         AssessedDifference {
+            kind,
             forces_replace,
             ..AssessedDifference::new(path.clone(), class, cause, assessment)
         }

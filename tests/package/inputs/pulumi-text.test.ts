@@ -97,8 +97,8 @@ test.each([
   [
     "  ~ code: archive(file:1a2b3c4->5d6e7f8) { app.zip }",
     "code",
-    '"archive(file:1a2b3c4)"',
-    '"archive(file:5d6e7f8)"',
+    '"archive(file:1a2b3c4) { app.zip }"',
+    '"archive(file:5d6e7f8) { app.zip }"',
   ],
   ["  ~ doc: (json) {\n      ~ a: 1 => 2\n    }", "doc", '"{\\"a\\":1}"', '"{\\"a\\":2}"'],
   ['  ~ doc: (json) {\n      - a: 1\n    }\n => "b"', "doc", '"{\\"a\\":1}"', '"b"'],
@@ -174,6 +174,10 @@ test.each([
   "  ~ privateKey: \n      - canary-1\n      + canary-2",
   "~ privateKey: \n- canary-1\n+ canary-2",
   '  ~ password: "canary-1',
+  '  ~ code: archive(assets:1a->2b) {\n      ~ "a.js": asset(text:3c->4d) {\n          + "canary": asset(file:5e) { canary }\n        }\n    }',
+  '  + code: archive(assets:1a) {\n        "a.js": asset(text:3c) {\n            canary\n        }\n    }',
+  '  ~ code: asset(text:1a->2b) {"canary-1" => "canary-2"\n    }',
+  "  ~ code: archive(uri:1a->2b) { https://ci:canary-1@files.test/a.zip->https://ci:canary-2@files.test/b.zip }",
   "error: login failed for canary-1",
 ])("%j prints no secret", (body) => {
   const plan = review(block("+-", "replace", body));
@@ -196,4 +200,77 @@ info: 1 change previewed:
 test("keeps list items that lost a level of indentation", () => {
   const resource = replaced("  ~ ports: [\n  # omitted\n  ~ [0]: 1 => 2\n    ]");
   expect(resource?.because.map(({ path }) => path)).toEqual(["ports[0]"]);
+});
+
+describe("rows", () => {
+  const rowsOf = (...lines: string[]) =>
+    replaced(lines.join("\n"))?.rows?.map(({ label, old, new: now }) => [label, old?.text, now?.text]);
+
+  test("an archive has a row for each changed file", () => {
+    const rows = rowsOf(
+      "  ~ code: archive(assets:1a->2b) {",
+      '      ~ "lib": archive(assets:3c->4d) {',
+      '              + "new.js": asset(file:5e) { src/new.js }',
+      "        }",
+      '      ~ "main.js": asset(file:6f->7a) { old/main.js->src/main.js }',
+      "    }",
+      "  ~ size: 1 => 2",
+    );
+    expect(rows).toEqual([
+      ['code.lib["new.js"]', undefined, '"asset(file:5e) { src/new.js }"'],
+      ['code["main.js"]', '"asset(file:6f) { old/main.js }"', '"asset(file:7a) { src/main.js }"'],
+      ["size", "1", "2"],
+    ]);
+  });
+
+  test("a list in a decoded string keeps its indexes", () => {
+    const list = ["      ~ hops: [", '          - [1]: "a"', '          + [3]: "b"', "        ]"];
+    expect(rowsOf("  ~ route: (json) {", ...list, "    }")).toEqual([
+      ["route.hops[1]", '"a"', undefined],
+      ["route.hops[3]", undefined, '"b"'],
+    ]);
+  });
+
+  test("elements that trade places keep their rows, and are still recognized", () => {
+    const list = [
+      "  ~ subnetIds: [",
+      '      ~ [1]: "subnet-b" => "subnet-c"',
+      '      ~ [2]: "subnet-c" => "subnet-b"',
+      "    ]",
+    ];
+    const [resource] = review(
+      block("+-", "replace", list.join("\n"), "aws:eks/nodeGroup:NodeGroup"),
+    ).resources;
+
+    expect(resource?.rows?.map(({ path }) => path)).toEqual(["subnetIds[1]", "subnetIds[2]"]);
+    expect(resource?.reallyChanges).toBe("probably-not");
+  });
+
+  test.each(["set", "lowercase", "keyed(name)"])("the rule %s finds no element in a gap", (word) => {
+    const list = '  ~ hops: [\n      - [1]: "a"\n      - [2]: "b"\n      + [4]: "c"\n    ]';
+    const [resource] = review(block("~", "update", list), { rules: { "*": { hops: word } } }).resources;
+
+    expect(resource?.rows?.map(({ kind, path }) => `${kind} ${path}`).sort()).toEqual([
+      "add hops[4]",
+      "delete hops[1]",
+      "delete hops[2]",
+    ]);
+  });
+});
+
+test.each([
+  ['  ~ id: "1" => [unknown]', "definite"],
+  ['  ~ id: "1" => [unknown]\n  ~ zone: "a" => [unknown]', "possible"],
+  ['  ~ zone: "a" => [unknown]\n  ~ key (hidden)', "definite"],
+  ['  ~ zone: "a" => [unknown] # forces replacement\n  ~ size: 1 => 2', "possible"],
+])("the replacement for %j is %s", (body, certainty) => {
+  expect(replaced(body)?.happens?.certainty).toBe(certainty);
+});
+
+test("a changed provider is the first probable cause", () => {
+  const provider = (name: string) => `urn:pulumi:dev::shop::pulumi:providers:db::${name}::1`;
+  const because = replaced(
+    `    [provider: ${provider("east")} => ${provider("west")}]\n  ~ size: 1 => 2`,
+  )?.because;
+  expect(because?.map(({ path }) => path)).toEqual(["provider", "size"]);
 });

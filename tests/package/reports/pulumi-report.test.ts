@@ -81,6 +81,88 @@ test("components and default providers are named without a warning, and stay in 
   expect(toMarkdown(plan)).toMatchSnapshot();
 });
 
+describe("default providers", () => {
+  const provider = (name: string) => ({
+    op: "create",
+    type: "pulumi:providers:acme",
+    name,
+    now: { inputs: {} },
+  });
+
+  test("are those whose name starts with `default`, as for the engine", () => {
+    const plan = preview(["default", "default_1_2_0", "default_github_/acme", "east"].map(provider));
+    expect(plan.resources.map(({ isDefaultProvider }) => isDefaultProvider)).toEqual([
+      true,
+      true,
+      true,
+      false,
+    ]);
+  });
+
+  test("keep the totals of a report that was saved without the field", () => {
+    const plan = preview(["default_1_2_0", "default_github_/acme", "east"].map(provider));
+    const saved = JSON.stringify(plan, (key, value) => (key === "isDefaultProvider" ? undefined : value));
+
+    expect(toText(plan)).toContain("1 to create");
+    expect(toText(JSON.parse(saved))).toContain("2 to create");
+  });
+
+  test("are not upgraded by a switch between two names without a version", () => {
+    const side = (name: string) => ({ inputs: {}, provider: `${urnOf("pulumi:providers:aws", name)}::1` });
+    const adviceFor = (old: string, now: string) =>
+      toText(preview([{ op: "update", type: QUEUE, name: "jobs", old: side(old), now: side(now) }]))
+        .replaceAll(/\s+/g, " ")
+        .replaceAll("default_", "");
+    expect(adviceFor("default_east", "default_west")).toBe(adviceFor("east", "west"));
+  });
+});
+
+describe("a replacement in JSON", () => {
+  const UNKNOWN = "04da6b54-80e4-46f7-96ec-b56ff0331ba9";
+  const replaced = (old: object, now: object, rest: object) =>
+    preview([
+      {
+        op: "replace",
+        type: "acme:index:Pool",
+        name: "edge",
+        old: { inputs: old },
+        now: { inputs: now },
+        rest,
+      },
+    ]).resources[0];
+  const detail = (kinds: Record<string, string>) =>
+    Object.fromEntries(Object.entries(kinds).map(([path, kind]) => [path, { kind, inputDiff: true }]));
+
+  test.each([
+    [{ replaceReasons: ["engine"] }, "definite"],
+    [{ replaceReasons: ["engine", "spec"] }, "definite"],
+    [{ replaceReasons: ["id"] }, "definite"],
+    [
+      {
+        replaceReasons: ["spec"],
+        detailedDiff: detail({ "spec.zone": "update-replace", "spec.size": "update" }),
+      },
+      "possible",
+    ],
+  ])("with %j is %s", (rest, certainty) => {
+    const old = { engine: "a", spec: { zone: "a", size: 1 } };
+    const now = { engine: "b", spec: { zone: UNKNOWN, size: 2 } };
+    expect(replaced(old, now, rest)?.happens?.certainty).toBe(certainty);
+  });
+
+  test.each([
+    [{ "rules[0].port": "update", "rules[0].kind": "update" }, ["rules[0].port"]],
+    [{ "rules[0].port": "update-replace", "rules[0].kind": "update-replace" }, ["rules[0].port"]],
+    [{ "rules[0].port": "update", "rules[0].kind": "update-replace" }, ["rules[0].port", "rules[0].kind"]],
+    [{ "rules[0].port": "update", "rules[0].key": "update" }, ["rules[0].port", "rules[0].key"]],
+    [{ "rules[0].port": "update", "rules[1].kind": "update" }, ["rules[0].port", "rules[1].kind"]],
+  ])("omits equal members only of an element whose edit explains them: %j", (kinds, paths) => {
+    const rules = (port: number) => ({ rules: [{ port, kind: "tcp", key: "[secret]" }, { kind: "udp" }] });
+    const resource = replaced(rules(22), rules(23), { detailedDiff: detail(kinds) });
+    expect(resource?.rows?.map(({ path }) => path)).toEqual(paths);
+  });
+});
+
 test("a creation folds tagsAll only if it equals tags", () => {
   const originOf = (tagsAll: object) => {
     const now = { inputs: { tags: { a: "1" }, tagsAll } };

@@ -3,7 +3,7 @@
 use super::grouping::StepGroup;
 use super::heading::TextStep;
 use super::links::{LinkedStep, link};
-use super::properties::{self, PrintedProperty};
+use super::properties::{self, PrintedProperty, PropertyValue};
 use super::run::TextRun;
 use super::values::{are_printed_alike, members, object_sides, value_sides};
 use crate::model::{OldObject, ProviderChange, ResourceChange, Section};
@@ -299,9 +299,7 @@ fn add_keys_without_values(
 ) -> bool {
     let is_replaced = change.stated_action() == Some(Action::Replace);
     let mut seen = BTreeSet::new();
-    seen.extend(
-        properties.iter().filter(|property| !property.marker.is_empty()).map(|property| property.key),
-    );
+    add_marked_keys(properties, &mut seen);
 
     let steps = group.0.iter().filter(|step| step.role() != StepRole::Refresh);
     for &key in steps.flat_map(|step| &step.changed_keys) {
@@ -322,6 +320,16 @@ fn add_keys_without_values(
     !seen.is_empty()
 }
 
+/// Collects the marked keys at any depth, because a dynamic provider can name a nested key in its row.
+fn add_marked_keys<'t>(properties: &[PrintedProperty<'t>], keys: &mut BTreeSet<&'t str>) {
+    for property in properties.iter().filter(|property| !property.marker.is_empty()) {
+        keys.insert(property.key);
+        if let PropertyValue::Container { children, .. } = &property.value {
+            add_marked_keys(children, keys);
+        }
+    }
+}
+
 /// A provider upgrade is printed like a provider replacement, and rarely forces one. Beside another change, it is only a probable cause.
 fn add_provider_cause(change: &mut ResourceChange, has_other_change: bool) {
     let Some(provider) = change.provider_change.as_deref() else { return };
@@ -335,7 +343,7 @@ fn add_provider_cause(change: &mut ResourceChange, has_other_change: bool) {
     }
 
     let event = if provider.names().is_some() { Event::Provider } else { Event::ValueHidden };
-    change.hidden_changes.push((Path(vec![Step::Key("provider".to_owned())]), event));
+    change.hidden_changes.insert(0, (Path(vec![Step::Key("provider".to_owned())]), event));
 }
 
 fn provider_change(group: &StepGroup) -> Option<ProviderChange> {

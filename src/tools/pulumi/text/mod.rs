@@ -8,6 +8,7 @@ mod grouping;
 mod heading;
 mod line;
 mod links;
+mod lists;
 mod properties;
 mod run;
 mod summary;

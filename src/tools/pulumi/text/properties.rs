@@ -157,7 +157,7 @@ impl<'t> PropertyParser<'_, 't> {
         if text.is_empty() && line.marker == "~" {
             return Some(self.line_diff(line.column));
         }
-        if text.starts_with("asset(") || text.starts_with("archive(") {
+        if is_asset(text) {
             return self.asset(text, line.column);
         }
 
@@ -239,19 +239,62 @@ impl<'t> PropertyParser<'_, 't> {
         (PropertyValue::Excerpt(old.join("\n")), Some(PropertyValue::Excerpt(new.join("\n"))))
     }
 
-    /// Reads the hashes of `archive(file:2a03253->4c74cbf) { … }` and skips the contents.
+    /// Reads `archive(file:2a03253->4c74cbf) { app.zip }`. Contents are skipped, because serialized code can capture secrets.
     fn asset(&mut self, text: &str, column: usize) -> Option<ValuePair<'t>> {
-        let (label, contents) = text.split_once(')')?;
-        if !contents.ends_with('}') {
-            while let Some((line, _)) = self.next_if(|next| next.column > column) {
-                line.claim();
-            }
-            self.next_if(|next| is_closing(next.content));
-        }
+        let (label, rest) = text.split_once(')')?;
         let (kind, hashes) = label.split_at(label.rfind([':', '('])? + 1);
-        let mut sides = hashes.split("->").map(|hash| PropertyValue::Excerpt(format!("{kind}{hash})")));
-        Some((sides.next()?, sides.next()))
+        let files = if rest.ends_with('}') { Vec::new() } else { self.asset_body(kind, column) };
+
+        // Like a decoded string, an edited archive is one value, with a row for each changed part.
+        let is_edited = hashes.contains("->") && files.iter().any(|file| !file.marker.is_empty());
+        if is_edited {
+            return Some((
+                PropertyValue::Container { is_list: false, encoding: Some("json"), children: files },
+                None,
+            ));
+        }
+
+        let names = files.iter().map(|file| file.key).collect::<Vec<_>>().join(", ");
+        let source = asset_source(kind, rest).unwrap_or(&names);
+        let [old, new] = [0, 1].map(|side| {
+            let [hash, source] = [hashes, source].map(|text| text.split("->").nth(side).unwrap_or(text));
+            if source.is_empty() { format!("{kind}{hash})") } else { format!("{kind}{hash}) {{ {source} }}") }
+        });
+        let new = (old != new).then_some(new);
+        Some((PropertyValue::Excerpt(old), new.map(PropertyValue::Excerpt)))
     }
+
+    /// Consumes the lines up to the closing brace, and returns the files of an archive.
+    fn asset_body(&mut self, kind: &str, column: usize) -> Vec<PrintedProperty<'t>> {
+        let has_files = kind == "archive(assets:" && self.depth < MAX_DEPTH;
+        let is_file = |(key, value): (&str, &str)| key.starts_with('"') && is_asset(value);
+
+        let mut files = Vec::new();
+        self.depth += 1;
+        while let Some((line, marked)) = self.next_if(|next| next.column > column) {
+            line.claim();
+            if has_files && split_property(marked.content).is_some_and(is_file) {
+                let file = self.property(marked);
+                files.extend(file.map(|file| PrintedProperty { key: file.key.trim_matches('"'), ..file }));
+            }
+        }
+        self.depth -= 1;
+
+        self.next_if(|next| is_closing(next.content));
+        files
+    }
+}
+
+fn is_asset(text: &str) -> bool {
+    text.starts_with("asset(") || text.starts_with("archive(")
+}
+
+/// The path or the URI in the `{ app.zip }` that follows a hash.
+fn asset_source<'s>(kind: &str, rest: &'s str) -> Option<&'s str> {
+    if !kind.ends_with("(file:") && !kind.ends_with("(uri:") {
+        return None;
+    }
+    Some(rest.trim().strip_prefix('{')?.strip_suffix('}')?.trim())
 }
 
 /// Whether the rest of a line is empty or a remark by the person who pasted it.

@@ -1,5 +1,6 @@
 //! Rebuilds old and new JSON from printed properties, and records what the text leaves out.
 
+use super::lists::PrintedList;
 use super::properties::{PrintedProperty, PropertyValue};
 use crate::model::ResourceChange;
 use crate::schema::{Action, Event};
@@ -8,17 +9,16 @@ use crate::tools::common::literal::{go_string, is_redacted};
 use crate::tools::common::text_plan::{SENSITIVE, UNKNOWN};
 use json_diff::json::quoted;
 use json_diff::path::{Path, PathSyntax, Step};
-
-/// Stands for an unchanged list item that was not printed, so that later items keep their indexes.
-const SKIPPED_ITEM: &str = "\"…\"";
-const MAX_SKIPPED_ITEMS: usize = 1000;
 use std::collections::BTreeSet;
 
-type JsonSides = [Option<String>; 2];
+/// Per resource. It bounds the memory that a few large indexes can take.
+const MAX_SKIPPED_ITEMS: usize = 1000;
+
+pub type JsonSides = [Option<String>; 2];
 
 /// Returns the old and new object.
 pub fn object_sides(properties: &[PrintedProperty], change: &mut ResourceChange) -> [String; 2] {
-    SideBuilder::new(change).container(properties, false, "")
+    SideBuilder::new(change).object(properties, "")
 }
 
 /// Returns the old and new value of one property, which takes two entries if its shape changes.
@@ -83,52 +83,63 @@ impl SideBuilder<'_> {
     /// Returns the old and new JSON of a list or object. `inherited` is the marker of a value that is added
     /// or removed as a whole, and otherwise empty.
     fn container(&mut self, children: &[PrintedProperty], is_list: bool, inherited: &str) -> [String; 2] {
+        if is_list { self.list(children, inherited) } else { self.object(children, inherited) }
+    }
+
+    fn object(&mut self, children: &[PrintedProperty], inherited: &str) -> [String; 2] {
         let mut sides = [Vec::new(), Vec::new()];
-        let mut next_index: u32 = 0;
         for entries in members(children) {
             let key = entries[0].key;
-            let prefix = if is_list {
-                let index = key.trim_matches(['[', ']']).parse().unwrap_or(next_index);
-                self.skip_items(&mut sides, index.saturating_sub(next_index) as usize);
-                next_index = index.saturating_add(1);
-                self.steps.push(Step::Index(index.into()));
-                String::new()
-            } else {
-                self.steps.push(Step::Key(key.to_owned()));
-                quoted(key) + ":"
-            };
-
-            let mut values = self.member(entries, inherited);
-            if is_list && values[0] != values[1] {
-                self.drop_printed_alike();
-            }
-            if is_list && inherited.is_empty() && may_hide_members(&entries[0]) {
-                let [old_items, _] = &sides;
-                values.iter_mut().flatten().for_each(|json| add_hidden_members(json, old_items.len()));
+            self.steps.push(Step::Key(key.to_owned()));
+            let values = self.member(entries, inherited);
+            // Older providers print a real value as `<null>`, and a null member compares as absent.
+            if inherited.is_empty() && self.decoded_depth.is_none() && is_lone_null(&values) {
+                self.change.hidden_changes.push((self.path(), Event::ValueHidden));
             }
             self.steps.pop();
 
-            if is_list && values == [None, None] {
-                self.skip_items(&mut sides, 1);
-            }
             for (side, value) in sides.iter_mut().zip(values) {
-                side.extend(value.map(|value| format!("{prefix}{value}")));
+                side.extend(value.map(|value| format!("{}:{value}", quoted(key))));
             }
         }
-
-        let (open, close) = if is_list { ("[", "]") } else { ("{", "}") };
-        sides.map(|side| format!("{open}{}{close}", side.join(",")))
+        sides.map(|side| format!("{{{}}}", side.join(",")))
     }
 
-    fn skip_items(&mut self, sides: &mut [Vec<String>; 2], count: usize) {
+    fn list(&mut self, children: &[PrintedProperty], inherited: &str) -> [String; 2] {
+        let mut list = PrintedList::default();
+        let mut next_index: u32 = 0;
+        for entries in members(children) {
+            let index = entries[0].key.trim_matches(['[', ']']).parse().unwrap_or(next_index);
+            self.skip_items(&mut list, index.saturating_sub(next_index) as usize);
+            next_index = index.saturating_add(1);
+
+            self.steps.push(Step::Index(index.into()));
+            let mut values = self.member(entries, inherited);
+            if values[0] != values[1] {
+                self.drop_printed_alike();
+            }
+            if inherited.is_empty() && may_hide_members(&entries[0]) {
+                values.iter_mut().flatten().for_each(|json| add_hidden_members(json, list.0.len()));
+            }
+            self.steps.pop();
+            list.0.push(values);
+        }
+
+        let is_edited = inherited.is_empty() && children.iter().any(|child| !child.marker.is_empty());
+        // `- [0]` alone does not say that the list becomes empty. A decoded string is printed with its unchanged elements.
+        let has_start = list.has_kept_element() || self.decoded_depth.is_some();
+        if !is_edited || (has_start && list.is_whole()) { list.joined() } else { list.with_gaps() }
+    }
+
+    fn skip_items(&mut self, list: &mut PrintedList, count: usize) {
         if count > MAX_SKIPPED_ITEMS - self.skipped_items {
             self.change.is_redacted = true;
+            self.change.unindexed_paths.push(self.path());
+            list.0.push([None, None]);
             return;
         }
         self.skipped_items += count;
-        for side in sides {
-            side.resize(side.len() + count, SKIPPED_ITEM.to_owned());
-        }
+        list.0.resize(list.0.len() + count, [None, None]);
     }
 
     /// In an element that really changes, `22 => 22` is only how Pulumi prints the other members.
@@ -247,6 +258,10 @@ impl SideBuilder<'_> {
         self.decoded_depth = None;
         sides.map(|json| quoted(&json))
     }
+}
+
+fn is_lone_null(values: &JsonSides) -> bool {
+    matches!(values, [Some(json), None] | [None, Some(json)] if json == "null")
 }
 
 /// An edited object lists either all of its unchanged members or none.
