@@ -621,7 +621,7 @@ export type EqualityKind = "canonical" | "relation";
 /**
  * A cause of an action other than a changed property.
  */
-export type Event = "new" | "gone" | "removed" | "repetition" | "deposed" | "condition" | "type-change" | "count-index" | "each-key" | "disabled" | "provider-value" | "no-input-change" | "destroy" | "taint" | "request" | "trigger" | "sensitivity" | "provider" | "dependency" | "incomplete" | "moved" | "renamed" | "rival" | "each-run" | "latest-value" | "other-name" | "unreturned" | "value-hidden" | "reformatted" | "read-late" | "shifted";
+export type Event = "new" | "gone" | "removed" | "repetition" | "deposed" | "condition" | "type-change" | "count-index" | "each-key" | "disabled" | "provider-value" | "no-input-change" | "destroy" | "taint" | "request" | "trigger" | "sensitivity" | "provider" | "import" | "dependency" | "incomplete" | "moved" | "renamed" | "rival" | "each-run" | "latest-value" | "other-name" | "unreturned" | "value-hidden" | "reformatted" | "read-late" | "shifted";
 
 /**
  * The basis for a finding's `reallyChanges`.

@@ -64,6 +64,8 @@ words! { (test)
         Sensitivity = "sensitivity",
         /// The resource's provider changes.
         Provider = "provider",
+        /// The `import` option adopts an existing object in place of the one in the state.
+        Import = "import",
         /// The action follows from the replacement or deletion of another resource.
         Dependency = "dependency",
         /// The last create or update failed.

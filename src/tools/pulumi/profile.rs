@@ -2,10 +2,13 @@
 
 use super::urn;
 use crate::model::{ConfigSyntax, ReferenceDetail, ToolProfile};
-use crate::schema::Tool;
+use crate::schema::{Event, Tool};
 use json_diff::kinds::Dialect;
 
 pub const PROVIDER_TYPE: &str = "pulumi:providers:";
+
+/// The reason of a replacement that has an `import-replacement` step.
+pub const IMPORT_REASON: &str = "import";
 
 pub static PROFILE: ToolProfile = ToolProfile {
     info: Tool {

@@ -1,7 +1,7 @@
 //! Merges the steps of previews and events into one change per resource (upstream: `pkg/display/json.go`,
 //! `sdk/go/common/apitype/events.go`).
 
-use super::profile::PROFILE;
+use super::profile::{IMPORT_REASON, PROFILE};
 use super::reasons::{DiffReasons, Inputs};
 use super::stacks::{STACK, assign_stacks, stack_of};
 use super::state::{
@@ -287,6 +287,7 @@ impl Steps {
 
             let order = order(&steps);
             let is_imported = steps.iter().any(|step| step.action() == Some(Action::Import));
+            let is_reimported = steps.iter().any(|step| step.op == "import-replacement");
             let Some(step) = merged(steps) else { continue };
             // Stack outputs may still be unknown.
             if step.r#type == STACK && step.new.as_ref().is_none_or(|new| new.outputs.is_some()) {
@@ -307,6 +308,9 @@ impl Steps {
                 && stated.action != Action::Import
             {
                 stated.reasons.push("importing".to_owned());
+            }
+            if is_reimported {
+                change.other_reasons = vec![IMPORT_REASON];
             }
             builder.changes.push(change);
         }

@@ -388,3 +388,11 @@ test("an update shows the lines that differ in a text asset, and marks a named o
 
   expect(toMarkdown(preview([update("orders"), update("mail")]))).toMatchSnapshot();
 });
+
+test("an `import-replacement` names the option, in JSON as in text", () => {
+  const step = { type: QUEUE, name: "jobs", old: { inputs: {} }, now: { inputs: {} } };
+  const json = preview(["import-replacement", "replace"].map((op) => ({ ...step, op })));
+  const text = review(`=>${QUEUE}: (import-replacement)\n    [urn=${urnOf(QUEUE, "jobs")}]\n`);
+
+  for (const plan of [json, text]) expect(plan.resources[0]?.because).toMatchObject([{ event: "import" }]);
+});

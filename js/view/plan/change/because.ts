@@ -45,6 +45,7 @@ const EVENT_TEXT = {
   destroy: "Destroy requested",
   taint: "Tainted",
   request: "Replacement requested",
+  import: "The `import` option adopts an existing object in its place",
   sensitivity: "Sensitive marks changed",
   incomplete: "The previous update failed",
   shifted: "`count` indexes shifted",

@@ -10,7 +10,7 @@ use crate::model::{OldObject, ProviderChange, ResourceChange, Section};
 use crate::schema::{Action, Event, RemovedProtection, Stated};
 use crate::tools::common::log::LogLine;
 use crate::tools::common::text_plan::TextPlan;
-use crate::tools::pulumi::profile::PROFILE;
+use crate::tools::pulumi::profile::{IMPORT_REASON, PROFILE};
 use crate::tools::pulumi::stacks::STACK;
 use crate::tools::pulumi::step::{StepRole, replace_order};
 use crate::tools::pulumi::urn;
@@ -80,6 +80,9 @@ impl RunConverter<'_> {
         change.delete_event = Some(self.delete_event);
         change.old_object = self.old_object(group);
         change.is_removal_requested = main.op == "discard";
+        if group.0.iter().any(|step| step.op == "import-replacement") {
+            change.other_reasons.push(IMPORT_REASON);
+        }
         if main.role() == StepRole::Old {
             change.deposed = main.id.map(str::to_owned);
         }
