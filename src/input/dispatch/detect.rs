@@ -8,14 +8,18 @@ use json_diff::json::{Document, NodeKind};
 
 /// Returns the reader for a document. A list has the format of its first recognized element.
 pub fn reader(document: Cursor) -> Option<&'static PlanReader> {
+    reader_among(document, |_| true)
+}
+
+fn reader_among(document: Cursor, accepts: fn(DocumentUnit) -> bool) -> Option<&'static PlanReader> {
+    let readers = TOOLS.iter().flat_map(|tool| tool.readers).filter(|reader| accepts(reader.unit));
+
     // Lists can be nested too deeply for recursion.
     let mut open = vec![document];
     while let Some(value) = open.pop() {
         if value.kind() == NodeKind::List {
             open.extend(value.elements().rev());
-        } else if let Some(reader) =
-            TOOLS.iter().flat_map(|tool| tool.readers).find(|reader| (reader.matches)(value))
-        {
+        } else if let Some(reader) = readers.clone().find(|reader| (reader.matches)(value)) {
             return Some(reader);
         }
     }
@@ -66,9 +70,12 @@ pub fn refusal(text: &str) -> Problem {
 
 /// Finds plans nested at most `depth` levels deep, as in `{"plan": ...}` or a policy test's mock.
 pub fn wrapped(document: Cursor<'_>, depth: usize) -> Vec<Cursor<'_>> {
-    match reader(document).map(|reader| reader.unit) {
-        Some(DocumentUnit::Plan { .. } | DocumentUnit::Record) => vec![document],
-        _ if depth == 0 => Vec::new(),
-        _ => document.members().flat_map(|(_, member)| wrapped(member, depth - 1)).collect(),
+    let can_be_wrapped = |unit| matches!(unit, DocumentUnit::Plan { .. } | DocumentUnit::Record);
+    if reader_among(document, can_be_wrapped).is_some() {
+        vec![document]
+    } else if depth == 0 {
+        Vec::new()
+    } else {
+        document.members().flat_map(|(_, member)| wrapped(member, depth - 1)).collect()
     }
 }

@@ -2,12 +2,13 @@
 
 use crate::tools::common::extract::ExtractedDocuments;
 use crate::tools::common::log::RECORD_STARTS;
-use crate::tools::terraform::formats::BANNERS;
 use json_diff::json::{self, Limits, NO_MARKS};
 
-/// Text readers and text hints go by the start of a line, which in JSON is punctuation. Besides Terraform's banners, they look
-/// for these anywhere in a line.
-const TEXT_MARKERS: [&str; 14] = [
+/// Text readers and text hints go by the start of a line, which in JSON is punctuation. Only these count anywhere in a line.
+const TEXT_MARKERS: [&str; 16] = [
+    // Terraform's and OpenTofu's banners
+    "will perform the following actions",
+    "used the selected providers",
     // A message of `terraform plan -json`
     "terraform.ui",
     "tofu.ui",
@@ -41,6 +42,6 @@ pub fn is_plain_json(input: &ExtractedDocuments) -> bool {
     }
 
     let starts_line = |start: &&str| text.starts_with(start) || json::contains(text, &format!("\n{start}"));
-    let has_marker = TEXT_MARKERS.iter().chain(&BANNERS).any(|marker| json::contains(text, marker));
+    let has_marker = TEXT_MARKERS.iter().any(|marker| json::contains(text, marker));
     !has_marker && !RECORD_STARTS.iter().any(starts_line)
 }

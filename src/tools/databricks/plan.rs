@@ -210,7 +210,8 @@ pub fn is_entry(document: Cursor) -> bool {
 }
 
 fn has_entries(document: Cursor) -> bool {
-    document.members().any(|(key, entry)| key.starts_with("resources.") && entry.has("action"))
+    let is_resource = |key: Cursor| key.str().is_some_and(|key| key.starts_with("resources."));
+    document.entries().any(|(key, entry)| entry.has("action") && is_resource(key))
 }
 
 /// Whether a document is a bundle plan or a fragment of one.
