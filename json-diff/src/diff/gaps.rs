@@ -9,31 +9,36 @@ use crate::json::{Document, NodeId};
 /// The JSON of an element that is not printed, if there is one at that index at all.
 pub const GAP: &str = "\"\u{fdd0}gap\"";
 
-/// Whether a list ends with a gap.
-pub fn has_gaps(document: &Document, list: NodeId) -> bool {
+fn has_gaps(document: &Document, list: NodeId) -> bool {
     document.bytes(list).strip_suffix(b"]").is_some_and(|elements| elements.ends_with(GAP.as_bytes()))
 }
 
 /// Drops each side of a pair of elements that is a gap.
-pub fn without_gaps(documents: DocumentRefs, elements: NodePair) -> NodePair {
+fn without_gaps(documents: DocumentRefs, elements: NodePair) -> NodePair {
     NodePair {
         old: elements.old.filter(|old| documents.old.bytes(*old) != GAP.as_bytes()),
         new: elements.new.filter(|new| documents.new.bytes(*new) != GAP.as_bytes()),
     }
 }
 
-/// Pairs the elements of two lists with gaps by their indexes.
-pub fn pair_as_printed(documents: DocumentRefs, old: NodeId, new: NodeId) -> Vec<PairedElement> {
+/// Pairs the elements of two lists by their indexes. Returns `None` unless both have gaps.
+pub fn pair_as_printed(documents: DocumentRefs, old: NodeId, new: NodeId) -> Option<Vec<PairedElement>> {
+    if !has_gaps(documents.old, old) || !has_gaps(documents.new, new) {
+        return None;
+    }
+
     let pairs = documents.old.elements(old).zip(documents.new.elements(new));
     let elements = (0..).zip(pairs).map(|(index, (old, new))| PairedElement {
         values: without_gaps(documents, NodePair::both(old, new)),
         index,
         moved_from: None,
     });
-    elements.filter(|element| element.values.old.or(element.values.new).is_some()).collect()
+    Some(elements.filter(|element| element.values.old.or(element.values.new).is_some()).collect())
 }
 
-/// Whether elements are added or removed among others, so that an index can name different elements on the two sides.
-pub fn are_shifted(elements: &[PairedElement]) -> bool {
-    elements.len() > 1 && elements.iter().any(|element| element.values.old.and(element.values.new).is_none())
+/// Whether two lists have gaps, and an element is added or removed. They cannot be matched by content, because the text does not say
+/// where the others go. Elements that are only edited may have traded places.
+pub fn must_keep_indexes(documents: DocumentRefs, old: NodeId, new: NodeId) -> bool {
+    let is_lone = |element: &PairedElement| element.values.old.and(element.values.new).is_none();
+    pair_as_printed(documents, old, new).is_some_and(|elements| elements.iter().any(is_lone))
 }

@@ -15,7 +15,7 @@ mod walk;
 pub use content_pairing::{PairedElement, pair_by_content};
 pub use document_pairs::{DocumentPair, DocumentPairs, DocumentRefs, PairId, PathId, Side, SideNode};
 pub use fingerprint::HIDDEN_MEMBERS;
-pub use gaps::{GAP, are_shifted, has_gaps, pair_as_printed, without_gaps};
+pub use gaps::{GAP, must_keep_indexes, pair_as_printed};
 pub use list_matching::ListMode;
 pub use members::repeated_keys;
 pub use path_tree::{NodePair, PathPart, PathTree, PathTreeMark, new_key, old_key};

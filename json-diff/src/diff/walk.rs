@@ -1,7 +1,8 @@
 //! Traverses both documents together, skipping equal subtrees.
 
+use super::content_pairing::PairedElement;
 use super::document_pairs::PathId;
-use super::gaps::{are_shifted, has_gaps, pair_as_printed};
+use super::gaps::{must_keep_indexes, pair_as_printed};
 use super::list_matching::{ListMode, match_elements};
 use super::members::{MatchState, PairedMembers};
 use super::path_tree::{NodePair, PathPart, PathTree, new_key, old_key};
@@ -292,8 +293,8 @@ impl<'d, 'p> Walk<'d, 'p> {
     }
 
     fn list(&mut self, open: OpenPair) {
-        if has_gaps(self.documents.old, open.old) && has_gaps(self.documents.new, open.new) {
-            return self.list_with_gaps(open);
+        if let Some(elements) = pair_as_printed(self.documents, open.old, open.new) {
+            return self.list_with_gaps(open, elements);
         }
 
         let (first, paths, unchanged) = (self.open.len(), self.paths.mark(), self.found.unchanged);
@@ -313,9 +314,10 @@ impl<'d, 'p> Walk<'d, 'p> {
     }
 
     #[cold]
-    fn list_with_gaps(&mut self, open: OpenPair) {
-        let elements = pair_as_printed(self.documents, open.old, open.new);
-        if self.lists == ListMode::Shifts && are_shifted(&elements) {
+    fn list_with_gaps(&mut self, open: OpenPair, elements: Vec<PairedElement>) {
+        // Beside an addition or a removal, an index can name different elements on the two sides.
+        let is_shifted = elements.len() > 1 && must_keep_indexes(self.documents, open.old, open.new);
+        if is_shifted && self.lists == ListMode::Shifts {
             self.found.shifts.push(open.path);
         }
 

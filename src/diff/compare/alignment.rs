@@ -5,7 +5,7 @@ use super::canonical::{self, canonical_text, key_of};
 use super::differences::Differences;
 use super::pairing::Pairing;
 use crate::secret_names::is_secret_name;
-use json_diff::diff::{HIDDEN_MEMBERS, NodePair, PathId, Side, are_shifted, has_gaps, pair_as_printed};
+use json_diff::diff::{HIDDEN_MEMBERS, NodePair, PathId, Side, must_keep_indexes};
 use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::pulumi_value::{self, Scalar};
 use json_diff::sort::Order;
@@ -117,9 +117,7 @@ impl Differences {
         if pair.old.elements(old).any(has_hidden_members) {
             return None;
         }
-        // Elements that are only edited may have traded places. Where others go, the text does not say.
-        let documents = self.pairs.documents(self.paths.pair_of(path));
-        if has_gaps(&pair.old, old) && are_shifted(&pair_as_printed(documents, old, new)) {
+        if must_keep_indexes(self.pairs.documents(self.paths.pair_of(path)), old, new) {
             return None;
         }
 

@@ -6,7 +6,9 @@ use super::pairing::Pairing;
 use crate::normalize;
 use crate::rules::{EqualityWord, Scope, Term, Word, has_equality};
 use json_diff::diagnostic::Code;
-use json_diff::diff::{DiffSite, DocumentPair, NodePair, PathId, PathPart, new_key, old_key, without_gaps};
+use json_diff::diff::{
+    DiffSite, DocumentPair, NodePair, PathId, PathPart, must_keep_indexes, new_key, old_key, pair_as_printed,
+};
 use json_diff::json::{self, Document, Member, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Dialect};
 use json_diff::path_set::ReachedStep;
@@ -16,6 +18,16 @@ use std::rc::Rc;
 impl Differences {
     /// Compares two lists, and returns whether matched elements moved.
     pub fn compare_lists(&mut self, base: PathId, terms: &[Term], olds: &[NodeId], news: &[NodeId]) -> bool {
+        let documents = self.pairs.documents(self.paths.pair_of(base));
+        if let NodePair { old: Some(old), new: Some(new) } = self.paths.values(base)
+            && must_keep_indexes(documents, old, new)
+        {
+            for element in pair_as_printed(documents, old, new).unwrap_or_default() {
+                self.compare_element(base, PathPart::Index(element.index), element.values);
+            }
+            return false;
+        }
+
         let goes_by_position = self.is_named_inside(base);
         if has_equality(terms, EqualityWord::Set) && !goes_by_position {
             return self.compare_sets(base, olds, news);
@@ -29,10 +41,7 @@ impl Differences {
 
         for index in 0..olds.len().max(news.len()) {
             let values = NodePair { old: olds.get(index).copied(), new: news.get(index).copied() };
-            let values = without_gaps(self.pairs.documents(self.paths.pair_of(base)), values);
-            if values.old.or(values.new).is_some() {
-                self.compare_element(base, PathPart::Index(index as u32), values);
-            }
+            self.compare_element(base, PathPart::Index(index as u32), values);
         }
         false
     }

@@ -4,7 +4,7 @@ use super::labels::{ancestry, values_at};
 use crate::diff::compare::Differences;
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::rules::Term;
-use json_diff::diff::{PairedElement, PathId, PathPart, has_gaps, pair_as_printed, pair_by_content};
+use json_diff::diff::{PairedElement, PathId, PathPart, pair_as_printed, pair_by_content};
 use json_diff::json::NodeKind;
 use json_diff::path::{Path, Step};
 use json_diff::sort::Gather;
@@ -61,12 +61,11 @@ impl ReviewedResource {
             || self.has_positional_scope(&path)
             || self.explained.masking.hides_structure(compared.rules(), documents.new, new, &path);
         if is_fixed {
-            None
-        } else if has_gaps(documents.old, old) && has_gaps(documents.new, new) {
-            Some(pair_as_printed(documents, old, new))
-        } else {
-            Some(pair_by_content(documents, old, new, self.is_excerpt(&path)))
+            return None;
         }
+
+        pair_as_printed(documents, old, new)
+            .or_else(|| Some(pair_by_content(documents, old, new, self.is_excerpt(&path))))
     }
 
     /// Whether a rule or a sensitivity mark selects a particular element in the same property. It may not apply to that element's partner.

@@ -296,10 +296,11 @@ test("nothing says to apply a plan that replaces something", () => {
   expect(resources.map(({ fixes }) => fixes.some(({ kind }) => kind === "accept"))).toEqual([false, false]);
 });
 
-test("beside a provider upgrade, an edited input is the probable cause, whatever the facts of another version say", () => {
+test("beside a provider upgrade, an edited input is a probable cause, whatever the facts of another version say", () => {
   const lines = [providers("default_5_20_0", "default_5_40_0"), '~ delaySeconds: "1" => "2"'];
   const [queue] = review(block("replace", QUEUE, "jobs", ...lines), { facts }).resources;
-  expect([queue?.because[0]?.path, queue?.fixes[0]?.kind]).toEqual(["delaySeconds", "keep"]);
+  expect(queue?.because.map(({ path }) => path)).toEqual(["provider", "delaySeconds"]);
+  expect(queue?.fixes[0]?.kind).toBe("keep");
 });
 
 test("a header without a colon, as early versions print it, keeps its operation", () => {

@@ -37,13 +37,10 @@ impl PrintedList {
         })
     }
 
-    /// Each side with its elements at Pulumi's indexes. Both have equally many gaps, so that they cancel out if a rule ignores order.
+    /// Each side with its elements at Pulumi's indexes, and a gap for those that may follow.
     pub fn with_gaps(&self) -> [String; 2] {
-        let printed = [0, 1].map(|side| self.0.iter().filter(|sides| sides[side].is_some()).count());
         [0, 1].map(|side| {
-            let elements = self.0.iter().map(|sides| sides[side].as_deref().unwrap_or(GAP));
-            let trailing = 1 + printed[side].saturating_sub(printed[1 - side]);
-            list_of(elements.chain(std::iter::repeat_n(GAP, trailing)))
+            list_of(self.0.iter().map(|sides| sides[side].as_deref().unwrap_or(GAP)).chain([GAP]))
         })
     }
 }
