@@ -1665,7 +1665,7 @@ export type ShownValue = {
  */
 type: ValueType, 
 /**
- * The value's source text; null if it is redacted.
+ * The value's source text; null if it is redacted, or if the input does not show it.
  */
 text: string | null, 
 /**
@@ -1678,6 +1678,10 @@ redactedText?: string,
  * comparison.
  */
 masked: MaskReason | null, 
+/**
+ * Set if the input hides parts of the value, which `text` then lacks. If it shows nothing of it, `text` is null.
+ */
+isExcerpt?: boolean, 
 /**
  * The value's location in the input.
  */

@@ -4,7 +4,7 @@ use super::ignore_paths::{ignored_property, is_addressable};
 use super::situation::{Advice, Situation};
 use super::subject::{MAX_PROPERTIES, Subject};
 use crate::diff::decide::{SiteContext, SiteDecision};
-use crate::model::{ATTRIBUTES, ResourceChange, Section, WrittenResource, is_unset, is_zero};
+use crate::model::{ATTRIBUTES, ResourceChange, Section, Truth, UNNAMED, WrittenResource};
 use crate::plan::{CausalAttribute, ChangeId, Diagnosis, KnownValue, ReviewedPlan, with_ids};
 use crate::providers::quirks::attribute_names;
 use crate::report::ReviewedResource;
@@ -66,7 +66,7 @@ impl<'p> ChangedAttributes<'p> {
     }
 
     fn was_null(&self, attribute: &CausalAttribute) -> bool {
-        is_unset(&self.reviewed.documents.old, attribute.path())
+        self.reviewed.documents.old_side().is_unset(attribute.path()) == Truth::Yes
     }
 
     /// Whether a test of secrecy holds for any difference of a cause.
@@ -314,6 +314,11 @@ impl<'a> Selection<'a> {
     }
 }
 
+/// Advice cannot refer to an attribute whose name was cut off.
+pub fn is_named(path: &Path) -> bool {
+    path.keys().all(|key| key != UNNAMED)
+}
+
 /// Whether a value, or a part of it, is nothing but asterisks, as some services return a secret.
 pub fn is_masked_by_service(document: &Document, node: NodeId) -> bool {
     let is_mask = |text: &String| text.len() >= MIN_MASK_LENGTH && text.bytes().all(|byte| byte == b'*');
@@ -342,15 +347,16 @@ fn own_attributes<'p>(
     index: ChangeId,
     reviewed: &ReviewedResource,
 ) -> Vec<&'p CausalAttribute> {
-    let sides = [&reviewed.documents.old, &reviewed.documents.new];
-    let mut attributes: Vec<&CausalAttribute> = plan.causal_attributes(index).iter().collect();
+    let sides = reviewed.documents.sides();
+    let mut attributes: Vec<&CausalAttribute> =
+        plan.causal_attributes(index).iter().filter(|attribute| is_named(attribute.path())).collect();
 
     // Providers report null for empty, and the reverse, beside the change that triggered an update.
     let is_incidental = |attribute: &&CausalAttribute| {
         !attribute.difference.forces_replace
             && attribute.difference.suggested.is_some()
             && !reviewed.has_three_sides()
-            && sides.iter().all(|side| is_zero(side, attribute.path()))
+            && sides.iter().all(|side| side.is_zero(attribute.path()) == Truth::Yes)
     };
     let change = &plan.changes()[index];
     if attributes.iter().any(|attribute| attribute.is_unknown()) {
@@ -377,7 +383,7 @@ fn own_attributes<'p>(
 
     let is_input = |attribute: &CausalAttribute| {
         let property = Path(vec![Step::Key(attribute.difference.property())]);
-        reviewed.has_three_sides() || sides.iter().any(|side| property.find(side).is_some())
+        reviewed.has_three_sides() || sides.iter().any(|side| property.find(side.document).is_some())
     };
     attributes
         .into_iter()

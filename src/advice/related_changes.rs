@@ -1,7 +1,7 @@
 //! Finds the changes that force nothing, but that an undo of a replacement must include to stay valid.
 
 use crate::diff::decide::Documents;
-use crate::model::{ATTRIBUTES, is_zero};
+use crate::model::{ATTRIBUTES, Truth};
 use crate::plan::{CausalAttribute, is_derived};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Classification, ReallyChanges};
@@ -75,11 +75,11 @@ fn is_same_edit(documents: &Documents, path: &Path, forcing: &Path) -> bool {
 }
 
 /// Whether a value is empty on both sides, or is a computed block or a scalar default that a replacement drops from the plan.
-fn is_noise(Documents { old, new, .. }: &Documents, path: &Path) -> bool {
-    let was_map = path.find(old).is_some_and(|node| old.kind(node) == NodeKind::Map);
-    let is_dropped = is_zero(new, &Path(vec![Step::Key(path.first_name())]));
+fn is_noise(documents: &Documents, path: &Path) -> bool {
+    let was_map = path.find(&documents.old).is_some_and(|node| documents.old.kind(node) == NodeKind::Map);
+    let is_dropped = documents.new_side().is_zero(&Path(vec![Step::Key(path.first_name())])) == Truth::Yes;
     let is_dropped_by_replacement = is_dropped && (is_in_block(path) || !was_map);
-    is_dropped_by_replacement || (is_zero(old, path) && is_zero(new, path))
+    is_dropped_by_replacement || documents.sides().iter().all(|side| side.is_zero(path) == Truth::Yes)
 }
 
 fn is_in_block(path: &Path) -> bool {

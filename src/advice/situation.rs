@@ -2,11 +2,10 @@
 
 use crate::model::address::{is_data_source, refers_to_data_source};
 use crate::plan::ChangeId;
-use crate::report::Redact;
+use crate::report::{Redact, Redaction};
 use crate::schema::{
     Action, AddressMove, Cause, EditSource, FixKind, FixWhen, FixedProperty, Grade, MoveDoubt, PlanCauseKind,
 };
-use crate::secrets::SecretTexts;
 use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;
@@ -26,8 +25,8 @@ macro_rules! situations {
         }
 
         impl Redact for Situation {
-            fn redact(&mut self, secrets: &SecretTexts) {
-                match self { $(Situation::$name { $($field),* } => { $($field.redact(secrets);)* })* }
+            fn redact(&mut self, redaction: &Redaction) {
+                match self { $(Situation::$name { $($field),* } => { $($field.redact(redaction);)* })* }
             }
         }
     };
@@ -316,5 +315,5 @@ crate::report::redact_fields! {
 }
 
 impl Redact for Priority {
-    fn redact(&mut self, _: &SecretTexts) {}
+    fn redact(&mut self, _: &Redaction) {}
 }

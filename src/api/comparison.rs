@@ -5,7 +5,7 @@ use crate::conclusion::ComparedPair;
 use crate::diff::decide::Documents;
 use crate::explain::SecretTexts;
 use crate::plan::PlanSet;
-use crate::report::{Redact, Redacted, ReviewedResource};
+use crate::report::{Redact, Redacted, Redaction, ReviewedResource};
 use crate::schema::{Diagnostic, Report};
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
@@ -50,7 +50,8 @@ impl ReviewedContent {
 
 impl Comparison {
     pub(super) fn with(report: Report, content: ReviewedContent, secrets: Rc<SecretTexts>) -> Comparison {
-        let content = Redacted::new(content, secrets);
+        let has_gaps = matches!(&content, ReviewedContent::Plan(plans) if plans.hides_values());
+        let content = Redacted::new(content, Redaction { secrets, has_gaps });
         Comparison {
             overview: content.read(|_| report),
             plan_report: OnceCell::new(),
@@ -62,5 +63,5 @@ impl Comparison {
 
 /// A derived comparison redacts its own secrets.
 impl Redact for Comparison {
-    fn redact(&mut self, _: &SecretTexts) {}
+    fn redact(&mut self, _: &Redaction) {}
 }

@@ -1,6 +1,7 @@
 //! Formats values for messages: on one line, and truncated around the first difference.
 
 use super::cause::type_name;
+use crate::model::is_marker;
 use crate::schema::ShownValue;
 use json_diff::kinds::ValueType;
 use json_diff::pulumi_value::OMITTED;
@@ -32,6 +33,7 @@ pub fn value_names<const SIDES: usize>(shown: [Option<&ShownValue>; SIDES]) -> [
         let name = type_name(shown.r#type);
         Some(match line {
             Some(line) if line.trim_matches('"') == OMITTED => "(omitted)".to_owned(),
+            Some(line) if is_marker(&line) => "(value not shown)".to_owned(),
             // The text is only the tool's sentinel.
             _ if shown.r#type == ValueType::Unknown => name.to_owned(),
             None if shown.r#type == ValueType::Null => name.to_owned(),
@@ -109,6 +111,7 @@ mod tests {
             text: Some(text.to_owned()),
             redacted_text: None,
             masked: None,
+            is_excerpt: None,
             range: None,
         };
         value_names([Some(&shown(old)), Some(&shown(new))]).map(Option::unwrap)

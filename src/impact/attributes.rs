@@ -3,7 +3,7 @@
 use super::catalog::ResourceType;
 use super::facts::{GUARDS, Guard};
 use super::spelling::{is_same_name, name_hash};
-use crate::model::ResourceChange;
+use crate::model::{OmittedMembers, ResourceChange, is_marker};
 use crate::plan::ResourceValues;
 use crate::providers::quirks::TOOLS;
 use json_diff::diff::Side;
@@ -21,6 +21,8 @@ pub enum Setting {
     /// An unevaluated part of a template, such as `${Days}`. Equal expressions have equal values.
     Expression(String),
     Unknown,
+    /// Text does not print it, so it is unchanged, and may be anything or absent.
+    Hidden,
 }
 
 impl Setting {
@@ -29,7 +31,7 @@ impl Setting {
     }
 }
 
-/// A lookup returns one setting for each repeated block, and none if the attribute is absent.
+/// A lookup returns one setting for each repeated block, none if the attribute is absent, and one if it is hidden.
 pub struct ResourceSettings<'p> {
     pub change: &'p ResourceChange,
     resource_type: &'p ResourceType,
@@ -71,8 +73,8 @@ impl<'p> ResourceSettings<'p> {
             return true;
         }
 
-        let has_values = self.prior_index.is_some() || self.is_hidden(self.resource_type.path_of(name));
-        has_values && !self.prior(name).is_empty()
+        let has_values = self.prior_index.is_some() || self.is_withheld(self.resource_type.path_of(name));
+        has_values && self.prior(name).iter().any(|value| *value != Setting::Hidden)
     }
 
     /// Whether the input shows the provider's configuration, so that a setting that it omits has its default.
@@ -80,19 +82,28 @@ impl<'p> ResourceSettings<'p> {
         self.change.settings.contains_key("provider")
     }
 
-    /// Whether settings and blocks may exist that the input does not show.
-    pub fn are_partial(&self) -> bool {
-        self.change.has_elided_values() && !self.change.lists_all_attributes
+    fn omitted(&self) -> OmittedMembers {
+        if self.change.has_elided_values() { self.change.gaps.omitted } else { OmittedMembers::Nothing }
+    }
+
+    fn hides_settings(&self) -> bool {
+        self.omitted() != OmittedMembers::Nothing
+    }
+
+    /// Whether further blocks with this setting may exist beside those that the input shows.
+    pub fn may_hide_block_of(&self, name: &str) -> bool {
+        self.hides_settings() && name.contains('.')
     }
 
     /// Whether a setting that the input omits may differ from its default in the catalog.
     pub fn have_unknown_defaults(&self) -> bool {
-        self.are_partial() || self.prior_index.is_none() || self.change.tool.borrows_types
+        self.hides_settings() || self.prior_index.is_none() || self.change.tool.borrows_types
     }
 
     /// Whether the input shows that the block in which a setting belongs does not exist.
     pub fn lacks_block_of(&self, name: &str) -> bool {
-        self.change.lists_all_blocks && self.prior(name.split('.').next().unwrap_or(name)).is_empty()
+        let block = name.split('.').next().unwrap_or(name);
+        self.omitted() == OmittedMembers::Attributes && self.printed(block, Side::Old).is_empty()
     }
 
     pub fn planned(&self, name: &str) -> Vec<Setting> {
@@ -106,12 +117,24 @@ impl<'p> ResourceSettings<'p> {
         !paths.is_empty() && !paths.iter().any(|path| is_same_name(&path.first_name(), first))
     }
 
+    /// A setting that only one side has is added or removed. One that neither has may be hidden.
     fn read(&self, name: &str, side: Side) -> Vec<Setting> {
+        let printed = self.printed(name, side);
+        if !printed.is_empty() || !self.hides_settings() {
+            return printed;
+        }
+
+        let other = if side == Side::Old { Side::New } else { Side::Old };
+        let is_deleted = self.values.as_ref().is_some_and(|values| values.documents.lifecycle().is_some());
+        if is_deleted || self.printed(name, other).is_empty() { vec![Setting::Hidden] } else { Vec::new() }
+    }
+
+    fn printed(&self, name: &str, side: Side) -> Vec<Setting> {
         let Some(values) = &self.values else { return vec![Setting::Unknown] };
         let name = self.resource_type.path_of(name);
         let document: &Document =
             if side == Side::Old { &values.documents.old } else { &values.documents.new };
-        if self.is_hidden(name) || document.kind(document.root()) != NodeKind::Map {
+        if self.is_withheld(name) || document.kind(document.root()) != NodeKind::Map {
             return vec![Setting::Unknown];
         }
 
@@ -133,8 +156,8 @@ impl<'p> ResourceSettings<'p> {
         })
     }
 
-    /// Whether plan text hides or redacts the value at a dotted path.
-    fn is_hidden(&self, name: &str) -> bool {
+    /// Whether plan text names the setting at a dotted path without its value.
+    fn is_withheld(&self, name: &str) -> bool {
         let hidden = self.change.hidden_changes.iter().map(|(path, _)| path);
         hidden
             .chain(&self.change.redacted_paths)
@@ -144,7 +167,7 @@ impl<'p> ResourceSettings<'p> {
     /// Returns the general guards that may apply. Most need a setting that the resource certainly lacks.
     pub fn general_guards(&self) -> impl Iterator<Item = &'static Guard> {
         let ResourceChange { hidden_changes, redacted_paths, settings, .. } = self.change;
-        let is_complete = !self.are_partial() && hidden_changes.is_empty() && redacted_paths.is_empty();
+        let is_complete = !self.hides_settings() && hidden_changes.is_empty() && redacted_paths.is_empty();
         let index = if is_complete { self.prior_index.as_ref() } else { None };
         let is_ruled_out = move |(name, wanted): &(&str, u32)| {
             index.is_some_and(|index| index.iter().all(|(hash, _)| hash != wanted))
@@ -173,6 +196,9 @@ impl Lookup<'_> {
             |text| vec![if is_sensitive() { Setting::Sensitive(text) } else { Setting::Visible(text) }];
 
         match pulumi_value::type_of(document, node) {
+            ValueType::String if self.values.documents.gaps.is_some() && is_marker(document.raw(node)) => {
+                vec![Setting::Hidden]
+            }
             ValueType::Map | ValueType::String if self.has_expressions && is_expression(document, node) => {
                 vec![if is_sensitive() {
                     Setting::Unknown

@@ -4,7 +4,7 @@ use super::attributes::ResourceSettings;
 use super::catalog::ResourceType;
 use super::facts::TYPES;
 use super::spelling::is_same_name;
-use crate::model::{OldObject, is_zero};
+use crate::model::{OldObject, Truth};
 use crate::plan::{ChangeId, ReviewedPlan, with_ids};
 use crate::schema::{Action, Ending, Event, HoldsData, Stake, StakeCaveat};
 use json_diff::path::{Path, PathSyntax, Step};
@@ -67,9 +67,9 @@ fn is_edited_secret(plan: &ReviewedPlan, index: ChangeId, resource_type: &Resour
 
     let change = &plan.changes()[index];
     let is_written = |property: &str| {
-        let is_removed = is_zero(&documents.new, &Path(vec![Step::Key(property.to_owned())]));
+        let has_data = documents.new_side().is_zero(&Path(vec![Step::Key(property.to_owned())])) == Truth::No;
         let has_hidden_edit = change.hidden_changes.iter().any(|(path, _)| path.first_name() == property);
-        has_hidden_edit || !is_removed
+        has_hidden_edit || has_data
     };
     let reasons = plan.because(index);
     let paths = reasons.iter().filter_map(|reason| Path::parse(reason.path.as_ref()?, PathSyntax::Own).ok());
@@ -92,11 +92,11 @@ fn reuses_claims(plan: &ReviewedPlan, index: ChangeId, resource_type: &ResourceT
     })
 }
 
-/// A custom resource can empty a bucket first, so there must be none, also in a part of the stack that the input omits.
+/// A custom resource can empty a bucket first, so there must be none, also among the resources that the input omits.
 fn is_deleted_only_if_empty(plan: &ReviewedPlan, index: ChangeId) -> bool {
     let change = &plan.changes()[index];
     let is_protected = TYPES.deleted_only_if_empty.contains(&change.r#type) && !change.tool.borrows_types;
-    if !is_protected || plan.is_partial(change) {
+    if !is_protected || plan.is_partial(change) || plan.omits_unchanged(change) {
         return false;
     }
 

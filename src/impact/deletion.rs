@@ -4,7 +4,7 @@
 use super::attributes::{ResourceSettings, Setting};
 use super::catalog::ResourceType;
 use super::facts::{Category, Disposal, Guard, NameReuse, SettingTest};
-use crate::model::ResourceChange;
+use crate::model::{ResourceChange, Truth};
 use crate::providers::quirks::TOOLS;
 use crate::schema::{Action, Ending, HoldsData, ReplaceOrder, Stake, StakeCaveat};
 use std::cmp::Reverse;
@@ -17,20 +17,6 @@ const WORST_CASE: &str = "This is the worst case: the input does not show all ba
 const UNSEEN_PROVIDER: &str = "This is the worst case: the input does not show the provider's safeguards";
 
 static DELETED: LazyLock<Disposal> = LazyLock::new(Disposal::default);
-
-/// Three-valued logic, in which `min` is conjunction and `max` is disjunction.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Truth {
-    No,
-    Maybe,
-    Yes,
-}
-
-impl From<bool> for Truth {
-    fn from(holds: bool) -> Truth {
-        if holds { Truth::Yes } else { Truth::No }
-    }
-}
 
 /// `reuses_name` tells whether a new object takes over the old one's name.
 pub fn deletion_stake(
@@ -53,6 +39,9 @@ pub fn deletion_stake(
         .iter()
         .chain([&matched])
         .any(|each| matches!(each.ending, Ending::Copy | Ending::Recoverable));
+    // Text omits a setting that is null, but so may a copy of it.
+    let may_be_spared = settings.change.has_elided_values()
+        && possible.iter().chain([&matched]).any(|each| each.ending != Ending::Deleted);
     let worst = possible
         .into_iter()
         .fold(matched, |worst, next| if severity(next) > severity(worst) { next } else { worst });
@@ -79,7 +68,8 @@ pub fn deletion_stake(
         note = Some(outcome.to_owned());
     }
 
-    let is_assumed = settings.have_unknown_defaults() || (may_have_backup && note.is_none());
+    let is_assumed =
+        settings.have_unknown_defaults() || ((may_have_backup || may_be_spared) && note.is_none());
     let depends_on_provider = |guard: &Guard| {
         std::ptr::eq(&raw const guard.then, worst)
             && guard.r#if.iter().any(|test| test.setting.starts_with("provider."))
@@ -123,8 +113,7 @@ fn match_guards(
         guard.then.ending == Ending::Deleted || guard.r#if.iter().any(|test| settings.shows(&test.setting))
     };
     // Most types lack the setting of a general guard. A type's own setting is unknown if it is missing.
-    let if_absent = if settings.are_partial() { Truth::Maybe } else { Truth::No };
-    let general = settings.general_guards().filter(can_apply).map(|guard| (guard, if_absent));
+    let general = settings.general_guards().filter(can_apply).map(|guard| (guard, Truth::No));
     let specific = type_guards.iter().map(|guard| (guard, Truth::Maybe));
 
     let mut possible = Vec::new();
@@ -145,17 +134,16 @@ fn match_guards(
 
 /// Returns the data that a deletion takes with it although another object stores it, such as the disks of an instance group.
 pub fn indirect_stake(resource_type: &ResourceType, settings: &ResourceSettings) -> Option<Stake> {
-    let if_absent = if settings.are_partial() { Truth::Maybe } else { Truth::No };
     let is_spared = |guard: &Guard| {
         matches!(guard.then.ending, Ending::Kept | Ending::Refused)
-            && evaluate(&guard.r#if, &guard.except, resource_type, settings, if_absent) == Truth::Yes
+            && evaluate(&guard.r#if, &guard.except, resource_type, settings, Truth::No) == Truth::Yes
     };
     if settings.general_guards().any(is_spared) {
         return None;
     }
 
     let stakes = resource_type.deletions.iter().filter_map(|(category, deletion)| {
-        let holds = evaluate(&deletion.r#if, &deletion.except, resource_type, settings, if_absent);
+        let holds = evaluate(&deletion.r#if, &deletion.except, resource_type, settings, Truth::No);
         // A warning that cannot fail a gate needs evidence.
         let needed = if deletion.holds_data == Some(HoldsData::Perhaps) { Truth::Yes } else { Truth::Maybe };
         (holds >= needed).then(|| Stake {
@@ -185,7 +173,7 @@ fn failed_cleanup(change: &ResourceChange) -> Option<&'static str> {
     })
 }
 
-/// Whether all `required` tests pass and no `excepted` test does. A test of a missing setting yields `if_absent`.
+/// Whether all `required` tests pass and no `excepted` test does. A test of an absent setting yields `if_absent`.
 pub fn evaluate(
     required: &[SettingTest],
     excepted: &[SettingTest],
@@ -233,14 +221,14 @@ fn evaluate_test(
         _ => Truth::Maybe,
     });
 
-    let in_hidden_block = (settings.are_partial() && test.setting.contains('.')).then_some(Truth::Maybe);
+    let in_hidden_block = settings.may_hide_block_of(&test.setting).then_some(Truth::Maybe);
     results.chain(in_hidden_block).max().unwrap_or(if_absent)
 }
 
 fn recovery_days(disposal: &Disposal, settings: &ResourceSettings) -> Option<u32> {
     let Some(name) = &disposal.days_from else { return disposal.days };
     let Some(value) = settings.prior(name).pop() else {
-        // A hidden period may be shorter than the default.
+        // The period may be shorter than the default.
         return if settings.have_unknown_defaults() { None } else { disposal.days };
     };
 

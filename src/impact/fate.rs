@@ -2,8 +2,8 @@
 
 use super::attributes::ResourceSettings;
 use super::catalog::ResourceType;
-use super::deletion::{Truth, evaluate};
-use crate::model::OldObject;
+use super::deletion::evaluate;
+use crate::model::{OldObject, Truth};
 use crate::plan::{ChangeId, ReviewedPlan};
 use crate::providers::routine::RoutineType;
 use crate::schema::{Action, Counterpart, CounterpartRelation, Ending, OldObjectFate};

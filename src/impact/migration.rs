@@ -3,9 +3,10 @@
 use super::assess;
 use super::attributes::ResourceSettings;
 use super::catalog::ResourceType;
-use super::deletion::{Truth, evaluate};
+use super::deletion::evaluate;
 use super::facts::{Category, MigrationStep, SettingTest, StepCondition};
 use super::stated_type::stated_type;
+use crate::model::Truth;
 use crate::plan::{ChangeId, ReviewedPlan};
 use crate::schema::{Ending, HoldsData, StakeCaveat};
 

@@ -14,7 +14,7 @@ mod spelling;
 mod stated_type;
 mod update;
 
-use crate::model::{OldObject, ResourceChange, Section};
+use crate::model::{OldObject, ResourceChange, Section, Truth};
 use crate::plan::{ChangeId, ReviewedPlan};
 use crate::schema::{
     Action, Certainty, CounterpartRelation, DataLoss, Destruction, Ending, Event, HoldsData, Impact,
@@ -22,7 +22,7 @@ use crate::schema::{
 };
 use attributes::{ResourceSettings, Setting};
 use catalog::ResourceType;
-use deletion::{Truth, deletion_stake, gravest, indirect_stake};
+use deletion::{deletion_stake, gravest, indirect_stake};
 use facts::{Category, NameReuse};
 use fate::old_object_fate;
 pub use migration::migration_steps;

@@ -8,6 +8,8 @@ use json_diff::sort::Order;
 
 const WORST_CASE: &str = "That is the worst case: the setting is sensitive or known only after apply";
 
+const HIDDEN_SETTING: &str = "That is the worst case: it depends on a setting that the input does not show";
+
 pub fn update_stake(
     category: &'static Category,
     update: &'static LossyUpdate,
@@ -19,13 +21,14 @@ pub fn update_stake(
 
     let is_unchanged =
         old == new && (!old.contains(&Setting::Unknown) || settings.is_stated_unchanged(&update.property));
-    let is_prevented = |name: &String| settings.planned(name).iter().any(|value| is_on(value) == Some(true));
-    if is_unchanged || update.unless.as_ref().is_some_and(is_prevented) {
+    let safeguard = update.unless.as_ref().map_or_else(Vec::new, |name| settings.planned(name));
+    if is_unchanged || safeguard.iter().any(|value| is_on(value) == Some(true)) {
         return None;
     }
 
+    // Hidden elements are the same on both sides.
     for values in [&mut old, &mut new] {
-        values.retain(|value| value.visible() != Some("null"));
+        values.retain(|value| value.visible() != Some("null") && *value != Setting::Hidden);
     }
 
     let is_hidden = old.iter().chain(&new).any(|value| value.visible().is_none());
@@ -52,10 +55,20 @@ pub fn update_stake(
         LossTrigger::DropStatement => added.filter_map(Setting::visible).any(ddl::deletes_data),
     };
 
+    let falls_back_to_hidden = new.is_empty()
+        && update.default_from.as_ref().is_some_and(|name| settings.planned(name).contains(&Setting::Hidden));
+    let note = if is_hidden {
+        Some(WORST_CASE)
+    } else if falls_back_to_hidden || safeguard.contains(&Setting::Hidden) {
+        Some(HIDDEN_SETTING)
+    } else {
+        None
+    };
+
     is_loss.then(|| Stake {
         holds_data: update.holds_data.unwrap_or(category.holds_data),
         lost: update.lost.as_ref().unwrap_or(&category.lost),
-        note: is_hidden.then(|| WORST_CASE.to_owned()),
+        note: note.map(str::to_owned),
         ..category.stake(Ending::Deleted)
     })
 }
@@ -69,17 +82,24 @@ fn is_on(value: &Setting) -> Option<bool> {
 fn is_shortened(update: &LossyUpdate, settings: &ResourceSettings, old: &[Setting], new: &[Setting]) -> bool {
     let default = update.default.map_or(f64::INFINITY, f64::from);
     let count = old.len().max(new.len()).max(1);
-    let periods = |values: &[Setting], keeps_zero: bool, inherited: Option<Vec<Setting>>| {
-        let unset = inherited.and_then(|values| period(values.first()?)).unwrap_or(default);
+    let periods = |values: &[Setting], keeps_zero: bool, unset: f64| {
         let stated = values.iter().filter_map(period).filter(|period| *period != 0.0 || keeps_zero);
         let mut periods: Vec<f64> = stated.chain(std::iter::repeat(unset)).take(count).collect();
         periods.order_by(f64::total_cmp);
         periods
     };
+
     let fallback = update.default_from.as_deref();
+    let old_fallback = fallback.and_then(|name| period(settings.prior(name).first()?)).unwrap_or(default);
+    let new_fallback = match fallback.and_then(|name| settings.planned(name).into_iter().next()) {
+        // A period that the input hides may be as short as any.
+        Some(Setting::Hidden) => 0.0,
+        inherited => inherited.as_ref().and_then(period).unwrap_or(default),
+    };
+
     // Zero means unlimited without a default. With one it is either literal or the default, so assume the worst.
-    let old = periods(old, false, fallback.map(|name| settings.prior(name)));
-    let new = periods(new, update.default.is_some(), fallback.map(|name| settings.planned(name)));
+    let old = periods(old, false, old_fallback);
+    let new = periods(new, update.default.is_some(), new_fallback);
     new.iter().zip(&old).any(|(new, old)| new < old)
 }
 

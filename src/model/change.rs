@@ -1,6 +1,7 @@
 //! One resource's change, independent of the tool.
 
 use super::address::{WantedInstance, is_around};
+use super::hidden::Gaps;
 use super::origin::{AttributeTrace, DependsOn, ModuleInputs};
 use super::profile::ToolProfile;
 use crate::schema::{
@@ -101,16 +102,10 @@ pub struct ResourceChange {
     pub inexact_paths: Vec<Path>,
     /// Paths whose printed value contains a placeholder such as `xxxx`.
     pub redacted_paths: Vec<Path>,
-    /// Lists of blocks beside hidden blocks, which text counts without saying where they are.
-    pub unindexed_paths: Vec<Path>,
-    /// Lists, and documents with lists, of which text omits some elements.
-    pub abridged_paths: Vec<Path>,
+    /// What the input leaves out, if it [hides values](Self::has_elided_values).
+    pub gaps: Gaps,
     /// The whole live and desired resource, if `values` has only the changed paths.
     pub states: Option<[Span; 2]>,
-    /// Whether text lists every attribute that is set, as it does for a deletion.
-    pub lists_all_attributes: bool,
-    /// Whether text lists every top-level block, although it hides unchanged attributes.
-    pub lists_all_blocks: bool,
     /// Whether changed values contain placeholders or omissions, so that values that look equivalent may differ.
     pub is_redacted: bool,
     /// The `ignoreChanges` paths of a logged provider call.
@@ -376,11 +371,8 @@ impl ResourceChange {
             inexact_paths: Vec::new(),
             is_redacted: false,
             redacted_paths: Vec::new(),
-            unindexed_paths: Vec::new(),
-            abridged_paths: Vec::new(),
+            gaps: Gaps::default(),
             states: None,
-            lists_all_attributes: false,
-            lists_all_blocks: false,
             ignore_changes: Vec::new(),
             secrets: Vec::new(),
             hidden_paths: Vec::new(),

@@ -3,11 +3,12 @@
 pub mod address;
 mod attributes;
 mod change;
-mod emptiness;
+mod hidden;
 mod mangled;
 mod origin;
 mod plan;
 mod profile;
+mod truth;
 
 pub use address::{
     AddressPart, Place, WantedInstance, instances, of_parts as address_of, parts as address_parts,
@@ -18,8 +19,9 @@ pub use change::{
     ChangeValues, Dependency, LoggedCall, OldObject, ProviderChange, Rename, ResourceChange, Section,
     Settings, SideSpans, StatedChange, WrittenResource,
 };
-pub use emptiness::{is_unset, is_zero};
+pub use hidden::{Gaps, HIDDEN, OmittedMembers, ResourceSide, Seen, UNNAMED, is_marker};
 pub use mangled::is_mangled;
 pub use origin::{AttributeTrace, DependsOn, ModuleInputs, TracedOrigin};
 pub use plan::{ComparedSides, Plan, Segment, SegmentStatus};
 pub use profile::{AccessRole, ConfigSyntax, ReferenceDetail, ToolProfile};
+pub use truth::Truth;

@@ -1,7 +1,6 @@
 //! Identifies a change within its plan.
 
-use crate::report::Redact;
-use crate::secrets::SecretTexts;
+use crate::report::{Redact, Redaction};
 use std::ops::{Index, IndexMut};
 
 /// The position of a change in its plan. It indexes every table that has one entry for each change.
@@ -70,5 +69,5 @@ impl<T> IndexMut<ChangeId> for Vec<T> {
 }
 
 impl Redact for ChangeId {
-    fn redact(&mut self, _: &SecretTexts) {}
+    fn redact(&mut self, _: &Redaction) {}
 }

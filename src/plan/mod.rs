@@ -120,6 +120,11 @@ impl ReviewedPlan {
         !stacks[change.stack].complete || problems.iter().any(|problem| problem.code == Code::PlanFragment)
     }
 
+    /// Whether the input leaves out the unchanged resources of a change's stack.
+    pub fn omits_unchanged(&self, change: &ResourceChange) -> bool {
+        self.inputs.plan.stacks[change.stack].omits_unchanged
+    }
+
     /// Whether the plan replaces anything, or deletes anything but a provider.
     pub fn is_destructive(&self) -> bool {
         *self.is_destructive.get_or_init(|| {

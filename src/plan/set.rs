@@ -3,7 +3,7 @@
 use super::id::ChangeId;
 use super::{ReviewedPlan, summary};
 use crate::explain::SecretTexts;
-use crate::model::{Section, ToolProfile};
+use crate::model::{ResourceChange, Section, ToolProfile};
 use crate::schema::{Diagnostic, Format, Options, Report, Resource, Stack};
 use crate::tools::common::builder::DEFAULT_STACK;
 use std::rc::Rc;
@@ -90,6 +90,11 @@ impl PlanSet {
 
     pub fn secret_texts(&self) -> &Rc<SecretTexts> {
         &self.secrets
+    }
+
+    /// Whether any input hides values, as text does.
+    pub fn hides_values(&self) -> bool {
+        self.members.iter().any(|member| member.plan.changes().iter().any(ResourceChange::has_elided_values))
     }
 
     /// Returns the plan that has a resource, and the resource's ID within it.

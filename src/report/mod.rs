@@ -32,7 +32,7 @@ pub use explained_decision::{DisplayContext, ExplainedDecision, secret_paths};
 pub use findings::FindingFilter;
 pub use pair::{ExtraInputs, ReviewedPair};
 pub(crate) use redact::redact_fields;
-pub use redact::{Redact, Redacted};
+pub use redact::{Redact, Redacted, Redaction};
 pub use resource::{ReviewCache, ReviewedResource};
 pub use rows::{RowFacts, clear_member_order, with_unknown_members};
 pub use top_level_keys::PairKeys;

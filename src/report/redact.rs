@@ -1,7 +1,9 @@
 //! Redacts secrets in names, paths and messages. Values are redacted separately when they are read, because
-//! users can reveal them.
+//! users can reveal them. The same pass removes the markers of hidden values, so that none leaves the core.
 
+use super::markers::{elide_hidden_parts, remove_gaps, remove_hidden_parts};
 use crate::explain::SecretTexts;
+use crate::model::is_marker;
 use crate::rules::WrittenRule;
 use crate::schema::{
     AccessHolder, Action, AddressMove, Affected, Affects, AlignedElements, AttributeOrigin, AttributeValue,
@@ -25,22 +27,29 @@ use std::rc::Rc;
 /// Redacts everything read through it. The content is private, so every value that an accessor returns is redacted.
 pub struct Redacted<Content> {
     content: Content,
-    secrets: Rc<SecretTexts>,
+    redaction: Redaction,
+}
+
+/// What to remove from a report.
+pub struct Redaction {
+    pub secrets: Rc<SecretTexts>,
+    /// Whether the input hides values, so that its documents may have markers.
+    pub has_gaps: bool,
 }
 
 impl<Content> Redacted<Content> {
-    pub fn new(content: Content, secrets: Rc<SecretTexts>) -> Redacted<Content> {
-        Redacted { content, secrets }
+    pub fn new(content: Content, redaction: Redaction) -> Redacted<Content> {
+        Redacted { content, redaction }
     }
 
     pub fn secrets(&self) -> &SecretTexts {
-        &self.secrets
+        &self.redaction.secrets
     }
 
     pub fn read<T: Redact>(&self, read: impl FnOnce(&Content) -> T) -> T {
         let mut shown = read(&self.content);
-        if !self.secrets.is_empty() {
-            shown.redact(&self.secrets);
+        if self.redaction.has_gaps || !self.redaction.secrets.is_empty() {
+            shown.redact(&self.redaction);
         }
         shown
     }
@@ -59,38 +68,74 @@ impl<Content> Redacted<Content> {
 /// Data exposed in a report.
 pub trait Redact {
     /// Redacts secrets in all its strings.
-    fn redact(&mut self, secrets: &SecretTexts);
+    fn redact(&mut self, redaction: &Redaction);
 }
 
 impl Redact for String {
-    fn redact(&mut self, secrets: &SecretTexts) {
-        if let Cow::Owned(hidden) = secrets.hidden(self) {
+    fn redact(&mut self, redaction: &Redaction) {
+        if let Cow::Owned(hidden) = redaction.secrets.hidden(self) {
             *self = hidden;
+        }
+        if redaction.has_gaps {
+            elide_hidden_parts(self);
+        }
+    }
+}
+
+/// The secrets of a value, and of the three types below, are redacted when it is read.
+impl Redact for ShownValue {
+    fn redact(&mut self, redaction: &Redaction) {
+        if redaction.has_gaps {
+            remove_gaps(self);
+        }
+    }
+}
+
+impl Redact for CanonicalValues {
+    fn redact(&mut self, redaction: &Redaction) {
+        if redaction.has_gaps {
+            self.old.iter_mut().chain(&mut self.new).for_each(elide_hidden_parts);
+        }
+    }
+}
+
+impl Redact for TextPart {
+    fn redact(&mut self, redaction: &Redaction) {
+        if redaction.has_gaps {
+            elide_hidden_parts(&mut self.text);
+        }
+    }
+}
+
+impl Redact for Evidence {
+    fn redact(&mut self, redaction: &Redaction) {
+        if redaction.has_gaps {
+            elide_hidden_parts(&mut self.reason);
         }
     }
 }
 
 impl<T: Redact> Redact for Option<T> {
-    fn redact(&mut self, secrets: &SecretTexts) {
+    fn redact(&mut self, redaction: &Redaction) {
         if let Some(inner) = self {
-            inner.redact(secrets);
+            inner.redact(redaction);
         }
     }
 }
 
 impl<T: Redact> Redact for Vec<T> {
-    fn redact(&mut self, secrets: &SecretTexts) {
+    fn redact(&mut self, redaction: &Redaction) {
         for inner in self {
-            inner.redact(secrets);
+            inner.redact(redaction);
         }
     }
 }
 
-/// A no-op for types without strings from the input, and for values, which are redacted when read.
+/// A no-op for types without strings from the input.
 macro_rules! without_names {
     ($($of:ty)*) => {$(
         impl Redact for $of {
-            fn redact(&mut self, _: &SecretTexts) {}
+            fn redact(&mut self, _: &Redaction) {}
         }
     )*};
 }
@@ -101,34 +146,33 @@ without_names! {
     Action CallEnd Cause Certainty ChangeKind ChangedBy Classification CounterpartRelation Counts DiffKind Embedded Event FieldAction FixKind FixWhen Format Grade Input LinkKind MoveDoubt ProviderMethod Range
     ReallyChanges ReplaceOrder SettledBy Severity Summary Tool AttributeOrigin ValueType
     EditSourceKind PlanCauseKind KeyReasonKind PairEditKind PairTool PredictedVerdict RowEffect
-    CanonicalValues Evidence ShownValue TextPart
 }
 
 /// Only the snapshot name comes from the input.
 impl Redact for (Impact, Option<Stake>) {
-    fn redact(&mut self, secrets: &SecretTexts) {
+    fn redact(&mut self, redaction: &Redaction) {
         if let Some(stake) = &mut self.1 {
-            stake.snapshot.take_if(|name| secrets.has(name));
-            stake.snapshot.redact(secrets);
+            stake.snapshot.take_if(|name| redaction.secrets.has(name));
+            stake.snapshot.redact(redaction);
         }
     }
 }
 
 /// The keys are digests.
 impl Redact for GroupingKeys {
-    fn redact(&mut self, secrets: &SecretTexts) {
-        self.values.redact(secrets);
+    fn redact(&mut self, redaction: &Redaction) {
+        self.values.redact(redaction);
     }
 }
 
 impl Redact for PathStep {
-    fn redact(&mut self, secrets: &SecretTexts) {
+    fn redact(&mut self, redaction: &Redaction) {
         match &mut self.0 {
-            Step::Key(key) => key.redact(secrets),
+            Step::Key(key) => key.redact(redaction),
             Step::Match(members) => {
                 for (key, Literal::Text(value) | Literal::Bare(value)) in members {
-                    key.redact(secrets);
-                    value.redact(secrets);
+                    key.redact(redaction);
+                    value.redact(redaction);
                 }
             }
             _ => {}
@@ -137,54 +181,60 @@ impl Redact for PathStep {
 }
 
 impl Redact for WrittenRule {
-    fn redact(&mut self, secrets: &SecretTexts) {
-        self.path.redact(secrets);
+    fn redact(&mut self, redaction: &Redaction) {
+        self.path.redact(redaction);
     }
 }
 
 /// Its values are JSON, and are redacted when read.
 impl Redact for ChangedProperty {
-    fn redact(&mut self, secrets: &SecretTexts) {
-        self.property.redact(secrets);
+    fn redact(&mut self, redaction: &Redaction) {
+        self.property.redact(redaction);
+        if redaction.has_gaps {
+            for value in [&mut self.old_value, &mut self.new_value] {
+                value.take_if(|json| is_marker(json));
+                value.iter_mut().for_each(remove_hidden_parts);
+            }
+        }
     }
 }
 
 /// The recorded value is JSON that users copy, so it is shown whole or withheld.
 impl Redact for FixedProperty {
-    fn redact(&mut self, secrets: &SecretTexts) {
-        self.steps.redact(secrets);
-        self.label.redact(secrets);
-        self.blocks.redact(secrets);
-        self.name.redact(secrets);
+    fn redact(&mut self, redaction: &Redaction) {
+        self.steps.redact(redaction);
+        self.label.redact(redaction);
+        self.blocks.redact(redaction);
+        self.name.redact(redaction);
     }
 }
 
 impl Redact for Suggestion {
-    fn redact(&mut self, secrets: &SecretTexts) {
+    fn redact(&mut self, redaction: &Redaction) {
         let Suggestion { grade: _, path, rule, same_if, inside, left: _, outcome } = self;
-        path.redact(secrets);
-        redact_arguments(rule, secrets);
-        same_if.redact(secrets);
-        inside.redact(secrets);
-        outcome.redact(secrets);
+        path.redact(redaction);
+        redact_arguments(rule, redaction);
+        same_if.redact(redaction);
+        inside.redact(redaction);
+        outcome.redact(redaction);
     }
 }
 
 impl Redact for InnerRule {
-    fn redact(&mut self, secrets: &SecretTexts) {
+    fn redact(&mut self, redaction: &Redaction) {
         let InnerRule { path, rule, same_if } = self;
-        path.redact(secrets);
-        redact_arguments(rule, secrets);
-        same_if.redact(secrets);
+        path.redact(redaction);
+        redact_arguments(rule, redaction);
+        same_if.redact(redaction);
     }
 }
 
 /// Only a keyword's arguments come from the input. Redacting its name would invalidate the rule.
-fn redact_arguments(words: &mut [String], secrets: &SecretTexts) {
+fn redact_arguments(words: &mut [String], redaction: &Redaction) {
     for word in words {
         if let Some((name, arguments)) = word.split_once('(') {
             let mut arguments = arguments.to_owned();
-            arguments.redact(secrets);
+            arguments.redact(redaction);
             *word = format!("{name}({arguments}");
         }
     }
@@ -194,9 +244,9 @@ fn redact_arguments(words: &mut [String], secrets: &SecretTexts) {
 macro_rules! redact_fields {
     ($($of:ident: $($member:ident)*;)*) => {$(
         impl Redact for $of {
-            fn redact(&mut self, secrets: &SecretTexts) {
+            fn redact(&mut self, redaction: &$crate::report::Redaction) {
                 let $of { $($member),* } = self;
-                $($member.redact(secrets);)*
+                $($member.redact(redaction);)*
             }
         }
     )*};

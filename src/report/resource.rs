@@ -15,7 +15,6 @@ use crate::schema::{
 };
 use crate::secret_names::NameKind;
 use crate::secrets::SecretTexts;
-use json_diff::diff::DocumentRefs;
 use json_diff::path::Path;
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -192,12 +191,11 @@ impl ReviewedResource {
 
     /// Returns the knowledge base entries for the resource.
     pub fn knowledge(&self) -> &ResourceKnowledge {
-        let documents = DocumentRefs { old: &self.documents.old, new: &self.documents.new };
         // A fragment without a type still gets the entries that apply to every type.
         let resource_type = self.decision().options.r#type.as_deref().filter(|name| !name.is_empty());
-        self.cache
-            .knowledge
-            .get_or_init(|| ResourceKnowledge::new(resource_type.unwrap_or("unknown_resource"), documents))
+        self.cache.knowledge.get_or_init(|| {
+            ResourceKnowledge::new(resource_type.unwrap_or("unknown_resource"), self.documents.old_side())
+        })
     }
 
     pub fn decision(&self) -> &Rc<ResourceDecision> {

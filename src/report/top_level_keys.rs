@@ -3,7 +3,7 @@
 use super::redact::redact_fields;
 use super::{Redact, ReviewedPair, ReviewedResource};
 use crate::diff::decide::SiteDecision;
-use crate::explain::{SecretTexts, may_have_state_secrets};
+use crate::explain::may_have_state_secrets;
 use crate::syntax::cursor::Cursor;
 use indexmap::IndexSet;
 use json_diff::diff::PathId;

@@ -147,7 +147,7 @@ pub struct UnlistedKey {
 pub struct ShownValue {
     /// The value's type. For a secret, the type of the wrapped value, if known.
     pub r#type: ValueType,
-    /// The value's source text; null if it is redacted.
+    /// The value's source text; null if it is redacted, or if the input does not show it.
     pub text: Option<String>,
     /// For display only: a redacted value that is not marked as a whole, as JSON with `(secret)` in place of each secret, or
     /// `(changed secret)` if the old value has a different one.
@@ -157,6 +157,10 @@ pub struct ShownValue {
     /// Why the value is redacted; null if it is visible. Redaction by name affects only display, not
     /// comparison.
     pub masked: Option<MaskReason>,
+    /// Set if the input hides parts of the value, which `text` then lacks. If it shows nothing of it, `text` is null.
+    #[serde(rename = "isExcerpt", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub is_excerpt: Option<bool>,
     /// The value's location in the input.
     pub range: Option<Range>,
 }

@@ -504,6 +504,7 @@ pub fn shown_value(
         text: if masked.is_none() { text() } else { None },
         redacted_text: None,
         masked,
+        is_excerpt: None,
         range: None,
     }
 }

@@ -19,7 +19,7 @@ import { code, fromMarkup, joinRich, plainText, rich } from "../rich-text.js";
 import { assetChange } from "../template/assets.js";
 import { withReferenceNames } from "../template/references.js";
 import type { AttributeView, DiffLine, RichText, ViewOptions } from "../types.js";
-import { spanText, valueDiff } from "./display.js";
+import { spanText, textOrEmpty, valueDiff } from "./display.js";
 import { hasGrant } from "./grants.js";
 import { displayPath, parseJson, unescapeHtml } from "./json-format.js";
 
@@ -52,7 +52,11 @@ export function attributeView(
     ...(context && { context }),
     label: rowLabelOf(row),
     notable: hasDiagnosis(row),
-    note: joinRich([movesText(row.moves ?? [], options), lacksRuleOnly ? [] : noteOf(row, source)]),
+    note: joinRich([
+      movesText(row.moves ?? [], options),
+      lacksRuleOnly ? [] : noteOf(row, source),
+      excerptNote(row),
+    ]),
     ...(!options.verbose && row.mark === "asset" && assetChange(row)),
     ...(!options.verbose && row.mark === "content" && contentChange(row)),
   };
@@ -73,10 +77,10 @@ export function withOneCondition(
   let isStated = false;
   for (const row of rows) {
     const view = viewOf(row);
-    const moves = movesText(row.moves ?? [], options);
-    const hasCondition = notesCondition(row) && plainText(view.note) !== plainText(moves);
+    const facts = joinRich([movesText(row.moves ?? [], options), excerptNote(row)]);
+    const hasCondition = notesCondition(row) && plainText(view.note) !== plainText(facts);
 
-    views.push(hasCondition && isStated ? { ...view, note: moves } : view);
+    views.push(hasCondition && isStated ? { ...view, note: facts } : view);
     isStated ||= hasCondition;
   }
   return views;
@@ -86,6 +90,12 @@ export function withOneCondition(
 function notesCondition(row: DiffRow): boolean {
   const explainsValues = SUBTLE_CAUSES.includes(row.cause) || row.cause === "unknown";
   return row.reallyChanges === "unknown" && ["real", "masked"].includes(row.class) && !explainsValues;
+}
+
+/** A value that is printed in part must not pass for the whole. */
+function excerptNote({ old, new: now }: DiffRow): RichText {
+  const isPartial = [old, now].some((value) => value?.isExcerpt && textOrEmpty(value) !== "");
+  return isPartial ? ["The input shows only a part of this value."] : [];
 }
 
 /** One line for a Pulumi asset or archive that the core marks: only its hash differs. */

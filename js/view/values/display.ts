@@ -42,7 +42,8 @@ export function isDocument(value: ShownValue | null): boolean {
   return isJsonDocument(json) || /\\n[^"]/.test(json ?? "");
 }
 
-function placeholderOf({ type, text }: ShownValue): string {
+function placeholderOf({ type, text, masked, isExcerpt }: ShownValue): string {
+  if (isExcerpt && masked === null) return "(value not shown)";
   if (text === OMITTED_SENTINEL) return "(omitted)";
   if (type === "unknown") return UNKNOWN_VALUE;
   return type === "null" ? "null" : "(sensitive value)";

@@ -19,9 +19,6 @@ const UNKNOWN_SENTINELS = [
 /** The longest list of scalars that stays on one line. */
 const MAX_INLINE_LIST = 50;
 
-/** The elements that stand for those which plan text omits. On a line of their own, they appear as context in a diff. */
-const ELIDED = ['"..."', '"(unchanged)"'];
-
 function displayToken(token: string): string {
   if (token === OMITTED_SENTINEL) return "(omitted)";
   return UNKNOWN_SENTINELS.includes(token) ? UNKNOWN_VALUE : token;
@@ -91,8 +88,7 @@ function linesOf(tree: JsonTree, layout: TokenLayout): string[] {
       linesOf(value, layout).map((line, index) => (index === 0 ? key + line : line)),
     );
   const isFlat = lines.length === 0 || (tree.isList && lines.length === tree.members.length);
-  if (isFlat && !ELIDED.includes(lines.at(-1) ?? "") && lines.join(", ").length <= MAX_INLINE_LIST)
-    return [open + lines.join(", ") + close];
+  if (isFlat && lines.join(", ").length <= MAX_INLINE_LIST) return [open + lines.join(", ") + close];
   return [open, ...lines.map((line) => line && `  ${line}`), close];
 }
 

@@ -1,7 +1,7 @@
 //! Pairs list elements for display, wherever they are. A pair is no proof of equality, and must still be compared.
 
 use super::DocumentRefs;
-use super::fingerprint::{Fingerprint, HIDDEN_MEMBERS, identity};
+use super::fingerprint::{Fingerprint, HIDDEN, identity};
 use super::list_matching::{ListMatcher, MatchedList};
 use super::path_tree::NodePair;
 use crate::json::{self, Document, NodeId, NodeKind};
@@ -32,7 +32,7 @@ pub fn pair_by_content(
     }
 
     lists.pair_neighbors();
-    lists.pair_unique(&|list, node| Some(list.bytes(list.member(node, HIDDEN_MEMBERS)?).into()));
+    lists.pair_unique(&|list, node| Some(list.bytes(list.member(node, HIDDEN)?).into()));
     lists.pair_unique(&|list, node| Some(list.bytes(node).into()));
     lists.pair_neighbors();
     lists.pair_in_order(&|list, node| list.bytes(node).into());

@@ -3,11 +3,12 @@
 
 use crate::json::{Document, NodeId, NodeKind, hash_bytes};
 
-/// The member that stands for those that plan text hides. It is equal only in the elements that the tool pairs.
-pub const HIDDEN_MEMBERS: &str = "…";
+/// Stands for values that plan text hides. It is a noncharacter, which Unicode reserves for internal use. As a member of list elements,
+/// it is equal only in those that the tool pairs.
+pub const HIDDEN: &str = "\u{fdd0}";
 
 /// Members that identify an element, the best first. Members that end in `name` come next.
-const IDENTITY_KEYS: [&[u8]; 6] = [HIDDEN_MEMBERS.as_bytes(), b"name", b"key", b"sid", b"urn", b"id"];
+const IDENTITY_KEYS: [&[u8]; 6] = [HIDDEN.as_bytes(), b"name", b"key", b"sid", b"urn", b"id"];
 
 pub type FeatureHash = [u8; 4];
 

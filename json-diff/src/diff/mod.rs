@@ -14,7 +14,7 @@ mod walk;
 
 pub use content_pairing::{PairedElement, pair_by_content};
 pub use document_pairs::{DocumentPair, DocumentPairs, DocumentRefs, PairId, PathId, Side, SideNode};
-pub use fingerprint::HIDDEN_MEMBERS;
+pub use fingerprint::HIDDEN;
 pub use gaps::{GAP, must_keep_indexes, pair_as_printed};
 pub use list_matching::ListMode;
 pub use members::repeated_keys;

@@ -1,6 +1,6 @@
 //! Decides whether advice may quote a current value.
 
-use crate::model::{ATTRIBUTES, ResourceChange, is_zero};
+use crate::model::{ATTRIBUTES, ResourceChange, Truth};
 use crate::plan::{KnownValue, is_derived};
 use crate::providers::assets::is_asset_hash;
 use crate::report::ReviewedResource;
@@ -15,7 +15,8 @@ const MAX_INLINE_LENGTH: usize = 200;
 /// Returns the current value as JSON, unless it is sensitive, inexact, too long or already configured.
 pub fn current_value(change: &ResourceChange, reviewed: &ReviewedResource, path: &Path) -> Option<String> {
     let (old, new) = (&reviewed.documents.old, &reviewed.documents.new);
-    let is_inexact = change.inexact_paths.iter().any(|inexact| path.contains(inexact));
+    let is_inexact = change.inexact_paths.iter().any(|inexact| path.contains(inexact))
+        || reviewed.documents.old_side().is_partial(path);
     let is_long = path.find(old).is_some_and(|node| old.raw(node).len() > MAX_VALUE_LENGTH);
     let is_keyed = !reviewed.has_three_sides() && path.0.iter().any(|step| matches!(step, Step::Match(_)));
     // A program cannot set an asset or a resource reference from its wire format.
@@ -103,7 +104,7 @@ pub fn was_omitted(change: &ResourceChange, reviewed: &ReviewedResource, path: &
     change.tool.plans_state
         && !needs_value
         && !ATTRIBUTES.is_local(&change.r#type)
-        && !is_zero(&reviewed.documents.new, path)
+        && reviewed.documents.new_side().is_zero(path) == Truth::No
         && reviewed.recorded(path).is_some_and(|json| json == "\"\"")
 }
 

@@ -10,7 +10,7 @@ pub use location::passed_through;
 use super::attributes::{ChangedAttributes, Selection};
 use super::related_changes::{MAX_OTHER_CHANGES, related_changes};
 use super::situation::{Edit, InnerValue};
-use crate::model::{ATTRIBUTES, ResourceChange, is_zero};
+use crate::model::{ATTRIBUTES, ResourceChange, Truth};
 use crate::report::AssessedDifference;
 use crate::schema::{ChangeKind, DiffRow, FixedProperty, PropertyForm, ShownValue};
 use assignment::{AssignedValue, assignment};
@@ -175,7 +175,7 @@ impl Restoration<'_> {
 fn may_be_default(changed: &ChangedAttributes, paths: &[Path]) -> bool {
     changed.change.tool.plans_state
         && changed.change.written.is_none()
-        && paths.iter().all(|path| is_zero(&changed.reviewed.documents.new, path))
+        && paths.iter().all(|path| changed.reviewed.documents.new_side().is_zero(path) == Truth::Yes)
 }
 
 fn is_inside_untyped(change: &ResourceChange, path: &Path) -> bool {

@@ -3,7 +3,7 @@
 use crate::advice::situation::{Advice, Situation};
 use crate::advice::subject::{Subject, properties_at};
 use crate::diff::decide::SiteDecision;
-use crate::model::is_zero;
+use crate::model::Truth;
 use crate::schema::{Action, Event};
 use json_diff::path::{Path, Step};
 
@@ -85,7 +85,7 @@ fn forced(subject: &Subject, situation: Situation) -> Advice {
     advice.remaining = reviewed.decision().properties(SiteDecision::is_real);
     advice.remaining.retain(|name| {
         let path = Path(vec![Step::Key(name.clone())]);
-        let is_empty = is_zero(&reviewed.documents.old, &path) && is_zero(&reviewed.documents.new, &path);
+        let is_empty = reviewed.documents.sides().iter().all(|side| side.is_zero(&path) == Truth::Yes);
         let can_force = reviewed.type_facts.as_ref().and_then(|facts| facts.can_force(&path));
         !is_empty && can_force != Some(false)
     });

@@ -4,7 +4,7 @@
 use crate::advice::attributes::{ChangedAttributes, Selection, has_mask};
 use crate::advice::situation::{Advice, Situation, ValueSource};
 use crate::advice::subject::Subject;
-use crate::model::is_unset;
+use crate::model::Truth;
 use crate::plan::{CausalAttribute, Diagnosis};
 use crate::providers::quirks::matches_glob;
 use crate::schema::Event;
@@ -38,7 +38,7 @@ pub fn secret_changed(changed: &ChangedAttributes) -> Option<Advice> {
     let old = &changed.reviewed.documents.old;
     let selected = select(changed, &[Diagnosis::Changed], &|attribute| {
         !changed.change.has_elided_values()
-            && !is_unset(old, attribute.path())
+            && changed.reviewed.documents.old_side().is_unset(attribute.path()) == Truth::No
             && !has_mask(old, attribute.path())
             && changed.is_secret(attribute, Masking::is_marked_site)
     })?;
@@ -103,7 +103,7 @@ pub fn unknown(changed: &ChangedAttributes) -> Option<Advice> {
 pub fn unset(changed: &ChangedAttributes) -> Option<Advice> {
     let selected = select(changed, &[Diagnosis::Removed], &|attribute| {
         let is_attribute = matches!(attribute.path().0.last(), Some(Step::Key(_)));
-        is_attribute && is_unset(&changed.reviewed.documents.new, attribute.path())
+        is_attribute && changed.reviewed.documents.new_side().is_unset(attribute.path()) == Truth::Yes
     })?;
     Some(selected.advice(Situation::SecurityUnset { properties: selected.properties() }))
 }

@@ -5,7 +5,7 @@ use super::canonical::{self, canonical_text, key_of};
 use super::differences::Differences;
 use super::pairing::Pairing;
 use crate::secret_names::is_secret_name;
-use json_diff::diff::{HIDDEN_MEMBERS, NodePair, PathId, Side, must_keep_indexes};
+use json_diff::diff::{HIDDEN, NodePair, PathId, Side, must_keep_indexes};
 use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::pulumi_value::{self, Scalar};
 use json_diff::sort::Order;
@@ -113,7 +113,7 @@ impl Differences {
         if pair.old.kind(old) != NodeKind::List || pair.new.kind(new) != NodeKind::List {
             return None;
         }
-        let has_hidden_members = |element| pair.old.member(element, HIDDEN_MEMBERS).is_some();
+        let has_hidden_members = |element| pair.old.member(element, HIDDEN).is_some();
         if pair.old.elements(old).any(has_hidden_members) {
             return None;
         }

@@ -1,5 +1,6 @@
 //! The input documents of a decision.
 
+use crate::model::{Gaps, ResourceSide};
 use crate::schema::{Action, LimitOptions};
 use json_diff::diff::DocumentRefs;
 use json_diff::json::{Document, Limits, NodeKind};
@@ -15,11 +16,25 @@ pub struct Documents {
     pub are_objects: [bool; 2],
     /// An update's outputs.
     pub update_outputs: Option<Rc<Document>>,
+    /// `None` if the input has all values.
+    pub gaps: Option<Rc<Gaps>>,
 }
 
 impl Documents {
     pub fn new(old: Rc<Document>, new: Rc<Document>) -> Documents {
-        Documents { old, new, identical: false, are_objects: [false; 2], update_outputs: None }
+        Documents { old, new, identical: false, are_objects: [false; 2], update_outputs: None, gaps: None }
+    }
+
+    pub fn old_side(&self) -> ResourceSide<'_> {
+        ResourceSide { document: &self.old, other: &self.new, gaps: self.gaps.as_deref() }
+    }
+
+    pub fn new_side(&self) -> ResourceSide<'_> {
+        ResourceSide { document: &self.new, other: &self.old, gaps: self.gaps.as_deref() }
+    }
+
+    pub fn sides(&self) -> [ResourceSide<'_>; 2] {
+        [self.old_side(), self.new_side()]
     }
 
     pub fn pair(&self) -> DocumentRefs<'_> {

@@ -32,12 +32,8 @@ pub struct PlanMetadata {
     pub hidden: PatternSet,
     /// Paths of values that contain placeholders.
     pub redacted: PatternSet,
-    /// Lists of blocks whose indexes plan text does not state.
-    pub unindexed: PatternSet,
-    /// Values in which plan text omits list elements.
-    pub abridged: PatternSet,
-    /// Whether the values were recovered from text.
-    pub is_printed: bool,
+    /// Paths of which the tool says that only their whitespace changes.
+    pub reformatted: PatternSet,
     /// Whether `secrets` hide the same values however list elements are paired.
     pub secrets_follow_moves: bool,
     /// Top-level properties configured with a possibly unknown value; `None` if that cannot be determined.

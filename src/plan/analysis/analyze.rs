@@ -75,6 +75,7 @@ impl ReviewedPlan {
         for attribute in &mut attributes {
             let is_real = attribute.difference.really_changes() == ReallyChanges::Yes;
             let doubt = if is_real {
+                let doubt = doubt.or_else(|| reviewed.hidden_network_doubt(&attribute.difference));
                 doubt.map(|doubt| Assessment::new(ReallyChanges::Unknown, doubt))
             } else {
                 None

@@ -5,7 +5,7 @@
 
 use super::analyzed::OtherOwner;
 use super::caches::TypeIndex;
-use crate::model::{ATTRIBUTES, Section};
+use crate::model::{ATTRIBUTES, Section, Seen};
 use crate::plan::ReviewedPlan;
 use crate::plan::id::{ChangeId, with_ids};
 use crate::plan::values::known::{KnownValue, MIN_NAME_LENGTH, Values};
@@ -60,8 +60,11 @@ impl ReviewedPlan {
         let mut other_owner = None;
         for other in self.owner_candidates(index, &prior, &removed, &conflicts) {
             let Some(values) = self.managed_values(other) else { continue };
-            let has_other_scope = scope.is_some_and(|name| scalars(&prior, name) != scalars(&values, name));
-            if has_other_scope || self.has_opposite_direction(other, property) {
+            let may_have_other_scope = scope.is_some_and(|name| {
+                let is_hidden = [index, other].iter().any(|resource| self.hides_attribute(*resource, name));
+                is_hidden || scalars(&prior, name) != scalars(&values, name)
+            });
+            if may_have_other_scope || self.may_have_opposite_direction(other, property) {
                 continue;
             }
 
@@ -158,10 +161,19 @@ impl ReviewedPlan {
         Some(values)
     }
 
-    /// Whether a firewall rule resource is inbound and the property outbound, or the reverse.
-    fn has_opposite_direction(&self, rule: ChangeId, property: &str) -> bool {
+    /// Whether a firewall rule resource may be inbound and the property outbound, or the reverse.
+    fn may_have_opposite_direction(&self, rule: ChangeId, property: &str) -> bool {
         let Some(expected) = direction(property) else { return false };
-        self.rule_direction(rule).is_some_and(|actual| actual != expected)
+        match self.rule_direction(rule) {
+            Some(actual) => actual != expected,
+            None => ["egress", "type", "direction"].iter().any(|name| self.hides_attribute(rule, name)),
+        }
+    }
+
+    fn hides_attribute(&self, index: ChangeId, name: &str) -> bool {
+        let path = Path(vec![Step::Key(name.to_owned())]);
+        self.changes()[index].has_elided_values()
+            && self.documents(index).is_some_and(|documents| documents.old_side().at(&path) == Seen::Hidden)
     }
 
     /// The direction of a firewall rule resource, from its type or from an attribute such as `type = "egress"` or `egress = true`.

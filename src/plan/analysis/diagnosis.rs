@@ -2,7 +2,7 @@
 
 use super::analyzed::Diagnosis;
 use super::generated_names::{differ_in_suffix, differ_in_timestamp};
-use crate::model::{ATTRIBUTES, ResourceChange, is_unset, is_zero};
+use crate::model::{ATTRIBUTES, ResourceChange, ResourceSide, Truth};
 use crate::plan::values::known::KnownValue;
 use crate::providers::quirks::{AttributeFact, ResourceKnowledge, attribute_names};
 use crate::report::{AssessedDifference, ReviewedResource};
@@ -41,11 +41,11 @@ impl Diagnoser<'_> {
         let path = &difference.path;
         let is_spurious = difference.really_changes().is_spurious();
         let is_known = difference.class != Classification::Unknown;
-        let is_removed = difference.kind == ChangeKind::Delete
-            || self.loses_elements(path)
-            || (is_unset(&documents.new, path) && !is_zero(&documents.old, path));
-        let gains_default = is_unset(&documents.old, path) && self.may_be_new_default(difference);
-        let is_new_attribute = gains_default && lacks_attribute(&documents.old, path);
+        let [old, new] = documents.sides();
+        let loses_value = new.is_unset(path) == Truth::Yes && old.is_zero(path) == Truth::No;
+        let is_removed = difference.kind == ChangeKind::Delete || self.loses_elements(path) || loses_value;
+        let gains_default = old.is_unset(path) == Truth::Yes && self.may_be_new_default(difference);
+        let is_new_attribute = gains_default && lacks_attribute(old, path);
         let was_empty = is_known && (self.was_empty(path) || is_new_attribute);
 
         if is_removed
@@ -100,7 +100,7 @@ impl Diagnoser<'_> {
             _ if self.is_provider_value(path) => Diagnosis::ProviderValue,
             _ if was_empty && !is_scalar(&documents.old, path) => Diagnosis::Added,
             _ if is_removed && self.loses_vendor_entries(path) => Diagnosis::MaybeServiceAdded,
-            _ if is_removed => Diagnosis::Removed,
+            _ if is_removed && !self.may_keep_hidden_elements(path) => Diagnosis::Removed,
             _ => self.generated_name(path).unwrap_or(Diagnosis::Changed),
         }
     }
@@ -111,12 +111,12 @@ impl Diagnoser<'_> {
         let (documents, path) = (&self.reviewed.documents, &difference.path);
         let is_replaced = self.change.stated_action() == Some(Action::Replace);
         let looks_unedited = match diagnosis {
-            Diagnosis::Removed => self.change.tool.plans_state && lacks_attribute(&documents.new, path),
+            Diagnosis::Removed => self.change.tool.plans_state && lacks_attribute(documents.new_side(), path),
             Diagnosis::Added => {
-                self.change.tool.plans_state && is_replaced && lacks_attribute(&documents.old, path)
+                self.change.tool.plans_state && is_replaced && lacks_attribute(documents.old_side(), path)
             }
             Diagnosis::Timestamp | Diagnosis::GeneratedName => true,
-            Diagnosis::ProviderValue => is_unset(&documents.old, path),
+            Diagnosis::ProviderValue => documents.old_side().is_unset(path) == Truth::Yes,
             _ => false,
         };
         let has_substitute = || {
@@ -189,7 +189,7 @@ impl Diagnoser<'_> {
         self.change.tool.plans_state
             && !may_be_configured
             && path.0.len() == 1
-            && is_unset(&self.reviewed.documents.old, path)
+            && self.reviewed.documents.old_side().is_unset(path) == Truth::Yes
     }
 
     /// Whether hiding or reverting a change of this attribute could weaken security.
@@ -226,8 +226,7 @@ impl Diagnoser<'_> {
     /// Whether all entries that a list loses have a key in a vendor's namespace, such as `nvidia.com/gpu`.
     fn loses_vendor_entries(&self, path: &Path) -> bool {
         let documents = &self.reviewed.documents;
-        let is_element = matches!(path.0.last(), Some(Step::Index(_)));
-        let list = Path(path.0[..path.0.len() - usize::from(is_element)].to_vec());
+        let list = list_of(path);
         let [old, new] = [&documents.old, &documents.new].map(|side| {
             let list = list.find(side).filter(|node| side.kind(*node) == NodeKind::List);
             let entries = list
@@ -241,6 +240,11 @@ impl Diagnoser<'_> {
         let mut lost = old.iter().filter(|key| !new.contains(*key)).peekable();
         lost.peek().is_some()
             && lost.all(|key| key.split_once('/').is_some_and(|(domain, _)| domain.contains('.')))
+    }
+
+    /// Whether a list that loses its printed elements may still have hidden ones.
+    fn may_keep_hidden_elements(&self, path: &Path) -> bool {
+        self.reviewed.documents.new_side().is_empty_list(&list_of(path)) == Truth::Maybe
     }
 
     /// Whether a list gets shorter without gaining a value.
@@ -263,7 +267,8 @@ impl Diagnoser<'_> {
             _ => false,
         };
         let attribute = Path(path.0[..path.0.len() - usize::from(is_member)].to_vec());
-        is_zero(&documents.old, &attribute) && !is_zero(&documents.new, path)
+        documents.old_side().is_zero(&attribute) == Truth::Yes
+            && documents.new_side().is_zero(path) == Truth::No
     }
 
     /// Whether the plan has a scalar that the configuration does not set. Dynamic blocks are absent from a plan's configuration, so
@@ -271,7 +276,7 @@ impl Diagnoser<'_> {
     fn is_provider_value(&self, path: &Path) -> bool {
         let new = &self.reviewed.documents.new;
         let Some((Step::Key(name), parent)) = path.0.split_last() else { return false };
-        if is_unset(new, path)
+        if self.reviewed.documents.new_side().is_unset(path) != Truth::No
             || path.find(new).is_some_and(|node| matches!(new.kind(node), NodeKind::List | NodeKind::Map))
         {
             return false;
@@ -286,6 +291,12 @@ impl Diagnoser<'_> {
     }
 }
 
+/// The path of an element's list. Any other path is returned as it is.
+fn list_of(path: &Path) -> Path {
+    let is_element = matches!(path.0.last(), Some(Step::Index(_)));
+    Path(path.0[..path.0.len() - usize::from(is_element)].to_vec())
+}
+
 /// `0`, `false` and `""` are values, so a change from one of them is an edit.
 fn is_scalar(document: &Document, path: &Path) -> bool {
     path.find(document)
@@ -293,17 +304,11 @@ fn is_scalar(document: &Document, path: &Path) -> bool {
 }
 
 /// Whether the whole attribute or block around a path has no value. A missing map entry or one of several elements does not count.
-fn lacks_attribute(document: &Document, path: &Path) -> bool {
+fn lacks_attribute(side: ResourceSide, path: &Path) -> bool {
     match path.0.as_slice() {
-        [list @ .., Step::Index(_)] => {
-            let list = Path(list.to_vec());
-            is_unset(document, &list)
-                || list
-                    .find(document)
-                    .is_some_and(|node| document.kind(node) == NodeKind::List && document.len(node) == 0)
-        }
+        [list @ .., Step::Index(_)] => side.is_empty_list(&Path(list.to_vec())) == Truth::Yes,
         [.., Step::Key(_), Step::Key(_)] => false,
-        _ => is_unset(document, path),
+        _ => side.is_unset(path) == Truth::Yes,
     }
 }
 

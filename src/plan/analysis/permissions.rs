@@ -1,6 +1,6 @@
 //! Reads the grants and denials in a value, such as a policy or a firewall rule.
 
-use crate::model::ATTRIBUTES;
+use crate::model::{ATTRIBUTES, HIDDEN};
 use crate::providers::quirks::{fold_name, matches_glob};
 use crate::syntax::cursor::Cursor;
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
@@ -65,7 +65,8 @@ impl Permissions {
             match document.kind(node) {
                 NodeKind::Map if is_deny_rule(&document, node) => self.denials += 1,
                 NodeKind::Map => {
-                    if document.members(node).any(|each| is_word(each.value, "allow")) {
+                    let is_allow = document.members(node).any(|each| is_word(each.value, "allow"));
+                    if is_allow || hides_effect(Cursor::at(&document, node)) {
                         let has_condition = document.members(node).any(|each| is_word(each.key, "condition"));
                         if has_condition {
                             self.conditional += 1;
@@ -196,14 +197,20 @@ pub fn starts_with_short_prefix(text: &str) -> bool {
 pub fn identity_condition(document: &Document, node: NodeId) -> Option<NodeId> {
     let statement = Cursor::at(document, node);
     let has_principal = statement.has("Principal") || statement.has("NotPrincipal");
-    if has_principal || statement.text_of("Effect").as_deref() != Some("Allow") {
+    let may_allow = statement.text_of("Effect").as_deref() == Some("Allow") || hides_effect(statement);
+    if has_principal || !may_allow {
         return None;
     }
     document.member(node, "Condition")
 }
 
+/// Whether plan text prints a statement without its `Effect`. It is then judged as an Allow.
+fn hides_effect(statement: Cursor) -> bool {
+    statement.has(HIDDEN) && !statement.has("Effect")
+}
+
 /// Whether an object states that it denies what it matches: `access = "Deny"`, or a `deny` block and no `allow` block. Beside a
-/// `default_action`, the other members are exceptions.
+/// `default_action`, the other members are exceptions. A hidden effect excuses nothing, so it is no denial.
 pub fn is_deny_rule(document: &Document, node: NodeId) -> bool {
     if document.kind(node) != NodeKind::Map {
         return false;

@@ -5,7 +5,7 @@ use super::spelling::respelled_keys;
 use crate::diff::decide::Documents;
 use crate::diff::equivalence::is_generated_value;
 use crate::explain::Assessment;
-use crate::model::{ResourceChange, is_unset};
+use crate::model::{ResourceChange, Truth};
 use crate::plan::values::known::MIN_NAME_LENGTH;
 use crate::report::AssessedDifference;
 use crate::schema::{Action, Cause, Classification, ReallyChanges};
@@ -85,7 +85,8 @@ pub fn shared_doubt(
 }
 
 /// Diagnoses each pair of attributes of one block in which one loses the very string that the other gains.
-pub fn mark_moved_values(Documents { old, new, .. }: &Documents, attributes: &mut [CausalAttribute]) {
+pub fn mark_moved_values(documents: &Documents, attributes: &mut [CausalAttribute]) {
+    let Documents { old, new, .. } = documents;
     let lost = |attribute: &CausalAttribute| match attribute.diagnosis {
         Diagnosis::Removed => block_and_string(old, attribute.path()),
         _ => None,
@@ -93,7 +94,9 @@ pub fn mark_moved_values(Documents { old, new, .. }: &Documents, attributes: &mu
     let gained = |attribute: &CausalAttribute| match attribute.diagnosis {
         Diagnosis::Added => block_and_string(new, attribute.path()),
         // Providers store an omitted string as "".
-        Diagnosis::Changed if is_unset(old, attribute.path()) => block_and_string(new, attribute.path()),
+        Diagnosis::Changed if documents.old_side().is_unset(attribute.path()) == Truth::Yes => {
+            block_and_string(new, attribute.path())
+        }
         _ => None,
     };
     let removed: Vec<_> = attributes.iter().map(lost).collect();

@@ -8,12 +8,13 @@ use super::permissions::{
 };
 use super::public_grants::{may_have_public_grant, new_public_grants};
 use super::setting_side::{SettingSide, displayed};
-use crate::model::{ATTRIBUTES, Section, is_unset};
+use crate::model::{ATTRIBUTES, ResourceSide, Section, Seen, Truth};
 use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
 use crate::providers::quirks::{attribute_names, fold_name, matches_glob};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Action, AttributeOrigin, AttributeValue, Classification, SecurityChange, ValueType};
+use crate::syntax::cursor::Cursor;
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, PathSyntax, Step};
 use std::net::IpAddr;
@@ -257,7 +258,10 @@ impl SecurityFinder<'_> {
         let is_attribute = matches!(path.0.last(), Some(Step::Key(_)));
         let is_plain =
             new_json.is_some_and(|json| json == "{}" || !is_on(json) || !json.contains(['{', '[']));
-        self.is_drift && is_attribute && is_plain && is_unset(&self.reviewed.documents.old, path)
+        self.is_drift
+            && is_attribute
+            && is_plain
+            && self.reviewed.documents.old_side().is_unset(path) == Truth::Yes
     }
 
     /// `new_json` only decides whether the `sides` are worth building.
@@ -418,7 +422,7 @@ impl SecurityFinder<'_> {
         }
     }
 
-    /// Whether the list that gains an address range already had all addresses of its family.
+    /// Whether the list that gains an address range already had all addresses of its family. A hidden element is no evidence of that.
     fn was_open_to(&self, element: &Path, json: &str) -> bool {
         let everyone = match json.trim_matches('"').split('/').next().unwrap_or_default().parse() {
             Ok(IpAddr::V4(_)) => r#""0.0.0.0/0""#,
@@ -431,29 +435,22 @@ impl SecurityFinder<'_> {
         list.is_some_and(|list| old.elements(list).any(|range| old.raw(range) == everyone))
     }
 
-    /// Whether a path is that of an element whose list is still set.
+    /// Whether a path is that of an element whose list may still be set.
     fn keeps_other_elements(&self, path: &Path) -> bool {
         let [list @ .., Step::Index(_)] = &path.0[..] else { return false };
-        let new = &self.reviewed.documents.new;
-        Path(list.to_vec())
-            .find(new)
-            .is_some_and(|list| new.kind(list) == NodeKind::List && new.len(list) > 0)
+        self.reviewed.documents.new_side().is_empty_list(&Path(list.to_vec())) != Truth::Yes
     }
 
     fn opens_more_ports(&self) -> bool {
-        let width = |side: &Document| {
-            let [from, to] = PORT_BOUNDS.map(|bound| {
-                let member =
-                    side.members(side.root()).find(|each| fold_name(&side.text(each.key)) == bound)?;
-                side.raw(member.value).trim_matches('"').parse::<i32>().ok()
-            });
+        let [old, new] = self.reviewed.documents.sides().map(|side| {
+            let [from, to] = PORT_BOUNDS.map(|bound| port_bound(side, bound));
             to?.checked_sub(from?)
-        };
-        let documents = &self.reviewed.documents;
-        width(&documents.old).zip(width(&documents.new)).is_some_and(|(old, new)| new > old)
+        });
+        old.zip(new).is_some_and(|(old, new)| new > old)
     }
 
-    /// A rule states its direction in its type, in the attribute's name, or in an attribute such as `type = "egress"`.
+    /// A rule states its direction in its type, in the attribute's name, or in an attribute such as `type = "egress"`. If that is hidden, the
+    /// rule may be inbound.
     fn is_outbound(&self, name: &str) -> bool {
         let new = &self.reviewed.documents.new;
         let stated = ["type", "direction"].map(|key| {
@@ -461,6 +458,18 @@ impl SecurityFinder<'_> {
         });
         let texts = [name, &self.resource_type, &stated[0], &stated[1]];
         OUTBOUND_WORDS.iter().any(|word| texts.iter().any(|text| text.contains(word)))
+    }
+}
+
+/// One end of a rule's port range, by its folded name. A hidden one is the same on both sides, so any number can stand for it.
+fn port_bound(side: ResourceSide, bound: &str) -> Option<i32> {
+    let printed = [side.document, side.other].into_iter().flat_map(|each| Cursor::root(each).members());
+    let name = printed.map(|(key, _)| key).find(|key| fold_name(key) == bound);
+
+    match side.at(&Path(vec![Step::Key(name.unwrap_or_else(|| bound.to_owned()))])) {
+        Seen::Present(node) => side.document.raw(node).trim_matches('"').parse().ok(),
+        Seen::Absent => None,
+        Seen::Hidden => Some(0),
     }
 }
 

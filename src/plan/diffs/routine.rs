@@ -4,7 +4,7 @@
 
 use crate::diff::decide::Documents;
 use crate::diff::equivalence::is_timestamp;
-use crate::model::{ResourceChange, Section};
+use crate::model::{ResourceChange, Section, Seen};
 use crate::plan::analysis::analyzed::CausalAttribute;
 use crate::plan::analysis::generated_names::differ_in_timestamp;
 use crate::plan::id::{ChangeId, with_ids};
@@ -12,10 +12,14 @@ use crate::plan::{ReviewedPlan, is_change};
 use crate::providers::routine::{RoutineType, set_attribute};
 use crate::schema::{Action, Classification, CounterpartRelation, ReallyChanges, ReplaceOrder};
 use crate::syntax::cursor::Cursor;
-use json_diff::path::Path;
+use json_diff::path::{Path, Step};
 
 /// The attributes that supply the content of an uploaded object.
 const UPLOAD_SOURCES: [&str; 3] = ["source", "content", "content_base64"];
+
+/// The attributes that hold a hash of that content.
+const CONTENT_HASHES: [&str; 6] =
+    ["etag", "source_hash", "detect_md5hash", "source_md5hash", "md5hash", "crc32c"];
 
 /// The length of an abbreviated Git commit.
 const MIN_HASH_LENGTH: usize = 7;
@@ -143,7 +147,24 @@ fn is_upload(documents: &Documents, key: &str) -> bool {
     let [Some(old_key), Some(new_key)] = sides.map(|side| set_attribute(side, key)?.text()) else {
         return false;
     };
-    sides.iter().all(has_source) && differ_in_one_hash(&old_key, &new_key)
+    let is_supplied =
+        sides.iter().all(has_source) || (hides_sources(documents) && has_new_content_hash(sides));
+    is_supplied && differ_in_one_hash(&old_key, &new_key)
+}
+
+/// Whether text prints none of the attributes that supply the content, so that they are all unchanged.
+fn hides_sources(documents: &Documents) -> bool {
+    let is_hidden =
+        |name: &&str| documents.new_side().at(&Path(vec![Step::Key((*name).to_owned())])) == Seen::Hidden;
+    UPLOAD_SOURCES.iter().all(is_hidden)
+}
+
+/// Only content that the configuration supplies has a hash before the apply.
+fn has_new_content_hash(sides: [Cursor; 2]) -> bool {
+    CONTENT_HASHES.iter().any(|name| {
+        let hashes = sides.map(|side| set_attribute(side, name).filter(|hash| !hash.is_opaque())?.text());
+        matches!(hashes, [Some(old), Some(new)] if old != new)
+    })
 }
 
 /// A date or a counter is no hash.

@@ -78,7 +78,7 @@ impl ReviewedPlan {
 /// Removes internal markers, and adds the marks of the tool.
 pub(super) fn mark_rows(change: &ResourceChange, rows: &mut [DiffRow]) {
     for row in rows {
-        row.old.iter_mut().chain(&mut row.new).for_each(remove_markers);
+        row.old.iter_mut().chain(&mut row.new).for_each(|value| remove_markers(change, value));
         row.mark = (change.tool.mark_row)(&change.r#type, row);
     }
 }

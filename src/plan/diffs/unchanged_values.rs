@@ -1,19 +1,15 @@
 //! Lists the attributes that a change leaves as they are. Only the live page shows them, so no report has them.
 
-use crate::model::ResourceChange;
+use crate::model::{HIDDEN, ResourceChange};
 use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
 use crate::plan::values::attribute_values::values_of_side;
 use crate::report::ReviewedResource;
 use crate::schema::{AttributeValue, DiffRow, ValueType};
 use indexmap::IndexMap;
-use json_diff::diff::HIDDEN_MEMBERS;
 use json_diff::json;
-use json_diff::path::{Path, PathSyntax, Step};
+use json_diff::path::{Path, PathSyntax};
 use std::collections::BTreeSet;
-
-/// The JSON that the readers of plan text write for a value that it omits.
-const FILLERS: [&str; 3] = ["\"(unchanged)\"", "\"...\"", "\"…\""];
 
 impl ReviewedPlan {
     /// The attributes that are equal on both sides and not null, in input order. A mask on either side applies.
@@ -93,17 +89,15 @@ fn is_stated(
     if attribute.value.r#type == ValueType::Unknown {
         return false;
     }
-    if !reviewed.decision().plan_metadata.is_printed {
+    if !change.has_elided_values() {
         return true;
     }
 
-    let text = attribute.value.text.as_deref().unwrap_or_default();
-    let is_filler = FILLERS.iter().any(|filler| text.contains(filler))
-        || matches!(path.0.last(), Some(Step::Key(key)) if key == HIDDEN_MEMBERS);
-    let is_partial = change.inexact_paths.contains(path);
+    let is_marker = path.keys().any(|key| key == HIDDEN);
+    let is_partial = attribute.value.is_excerpt.is_some() || change.inexact_paths.contains(path);
     let lacks_index = prefixes(path).any(|list| reviewed.omits_indexes(&list));
 
-    !is_filler && !is_partial && !lacks_index
+    !is_marker && !is_partial && !lacks_index
 }
 
 fn are_equal(reviewed: &ReviewedResource, path: &Path, old: &AttributeValue, new: &AttributeValue) -> bool {

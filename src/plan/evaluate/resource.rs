@@ -12,7 +12,7 @@ use crate::plan::id::ChangeId;
 use crate::providers::facts::TypeFacts;
 use crate::report::{DisplayContext, ExplainedDecision, ReviewCache, ReviewedResource};
 use crate::rules::{Rules, Term};
-use crate::schema::{Action, Certainty, Options, Outcome, ReplaceOrder, Resource, Verdict};
+use crate::schema::{Action, Certainty, Event, Options, Outcome, ReplaceOrder, Resource, Verdict};
 use json_diff::diagnostic::{Problem, Span};
 use json_diff::diff::ListMode;
 use json_diff::json::{self, Document, Limits, NodeId, ParseFailure, Source};
@@ -95,7 +95,11 @@ pub fn decide(
         limits: options.limits,
         ..Options::default()
     };
-    let documents = documents(plan, change, limits(options.limits))?;
+    let mut documents = documents(plan, change, limits(options.limits))?;
+    if let (Some(gaps), Some(facts)) = (&mut documents.gaps, &type_facts) {
+        // A block that can occur only once has no hidden siblings.
+        Rc::make_mut(gaps).unindexed_lists.retain(|list| !facts.is_single(list));
+    }
     let plan_metadata =
         Rc::new(plan_metadata(plan, change, &documents, &rules, type_facts.as_deref(), effects));
 
@@ -146,6 +150,7 @@ fn plan_metadata(
     let marked =
         change.secrets.iter().map(|path| if widens_marks { path.with_wildcards() } else { path.clone() });
     let secrets: Vec<Path> = marked.chain(sensitive).collect();
+    let reformatted = change.hidden_changes.iter().filter(|(_, event)| *event == Event::Reformatted);
 
     PlanMetadata {
         stated: if is_sum { None } else { change.stated.as_ref().map(|stated| stated.action) },
@@ -162,9 +167,7 @@ fn plan_metadata(
             .collect(),
         secrets: secrets.into_iter().collect(),
         redacted: change.redacted_paths.iter().cloned().collect(),
-        unindexed: change.unindexed_paths.iter().cloned().collect(),
-        abridged: change.abridged_paths.iter().cloned().collect(),
-        is_printed: change.has_elided_values(),
+        reformatted: reformatted.map(|(path, _)| path.clone()).collect(),
         secrets_follow_moves: change.secrets_follow_moves,
         configured: change.configured.clone(),
         new_is: match change.section {
@@ -261,7 +264,8 @@ pub fn documents(plan: &Plan, change: &ResourceChange, limits: Limits) -> Result
     let new = overlay(new, unknown.as_ref());
     let [old, new] = [old, new]
         .map(|side| side.and_then(|side| overlay(Some(side), elided.as_ref())).map_or_else(none, Rc::new));
-    Ok(Documents::new(old, new))
+    let gaps = change.has_elided_values().then(|| Rc::new(change.gaps.clone()));
+    Ok(Documents { gaps, ..Documents::new(old, new) })
 }
 
 /// A `null` document.

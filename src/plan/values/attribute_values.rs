@@ -148,7 +148,7 @@ impl ValueLister<'_> {
                 Cursor::at(self.document, node),
             )
         };
-        remove_markers(&mut value);
+        remove_markers(self.change, &mut value);
 
         let origin = match value.r#type {
             ValueType::Unknown if self.is_unreadable_policy(path) => AttributeOrigin::Set,

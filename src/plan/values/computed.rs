@@ -1,6 +1,6 @@
 //! Distinguishes the unknown values that a provider computes from those that the configuration supplies.
 
-use crate::model::{ATTRIBUTES, ResourceChange, WrittenResource, is_zero};
+use crate::model::{ATTRIBUTES, ResourceChange, Truth, WrittenResource};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::Action;
 use json_diff::json::{Document, NodeId, NodeKind};
@@ -23,7 +23,8 @@ pub fn is_computed(
     }
 
     // The address that a replacement gives up stays visible.
-    if ATTRIBUTES.is_address(&change.r#type, path) && !is_zero(&reviewed.documents.old, path) {
+    if ATTRIBUTES.is_address(&change.r#type, path) && reviewed.documents.old_side().is_zero(path) == Truth::No
+    {
         return false;
     }
 
@@ -95,8 +96,8 @@ fn is_left_to_provider(
 ) -> bool {
     let name = difference.property();
     let has_reference = change.dependencies.iter().any(|used| used.property.as_ref() == Some(&name));
-    let may_have_reference =
-        change.open_references.contains(&name) && !is_zero(&reviewed.documents.old, &difference.path);
+    let may_have_reference = change.open_references.contains(&name)
+        && reviewed.documents.old_side().is_zero(&difference.path) != Truth::Yes;
     change.stated_action() == Some(Action::Replace) && !has_reference && !may_have_reference
 }
 

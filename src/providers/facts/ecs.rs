@@ -1,10 +1,14 @@
 //! Selects the normalizer with which the AWS provider compares the containers of a task definition.
 
 use super::table::{Attribute, Trait};
+use crate::model::{ResourceSide, Seen, Truth};
 use crate::rules::{EqualityWord, Term, Word};
 use crate::syntax::cursor::Cursor;
+use json_diff::path::{Path, Step};
 use serde_json::Value;
 use std::collections::BTreeSet;
+
+const NETWORK_MODE: [&str; 2] = ["network_mode", "networkMode"];
 
 /// `tasks` are the task definition in each document, and `values` its containers.
 pub fn container_normalizer(attribute: &Attribute, tasks: &[Cursor], values: &[Cursor]) -> Option<Term> {
@@ -20,8 +24,17 @@ pub fn container_normalizer(attribute: &Attribute, tasks: &[Cursor], values: &[C
     Some(Term::new(Word::Equality(EqualityWord::EcsContainers), mode))
 }
 
-pub fn uses_awsvpc(task: Cursor) -> bool {
-    task.text_of("network_mode").or_else(|| task.text_of("networkMode")).as_deref() == Some("awsvpc")
+/// Whether the mode is shown to be `awsvpc`. An equivalence needs that much evidence.
+fn uses_awsvpc(task: Cursor) -> bool {
+    NETWORK_MODE.iter().any(|name| task.text_of(name).as_deref() == Some("awsvpc"))
+}
+
+pub fn has_awsvpc_mode(task: ResourceSide) -> Truth {
+    let modes = NETWORK_MODE.map(|name| task.at(&Path(vec![Step::Key(name.to_owned())])));
+    if modes.iter().all(|mode| *mode == Seen::Hidden) {
+        return Truth::Maybe;
+    }
+    uses_awsvpc(Cursor::root(task.document)).into()
 }
 
 /// Returns paths such as `"web".logConfiguration.secretOptions`.

@@ -18,7 +18,7 @@ mod table;
 
 pub use applied::AppliedFacts;
 pub use conversion::{Mistyped, converted_type};
-pub use ecs::uses_awsvpc;
+pub use ecs::has_awsvpc_mode;
 pub use inferred_type::{UnsettledKeys, fitting_types, with_fitting_secrets, with_inferred_types};
 pub use rules::values_at;
 pub use stated_type::{StatedType, of_wrapper, stated_type};

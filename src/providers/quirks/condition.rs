@@ -1,7 +1,9 @@
 //! Conditions on a resource's other attributes, such as `{"type": ["CNAME", "NS"]}`.
 
 use super::names::{fold_name, matches_glob};
+use crate::model::{ResourceSide, Seen};
 use json_diff::json::{Document, NodeId, NodeKind};
+use json_diff::path::{Path, Step};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -21,6 +23,37 @@ impl AttributeConditions {
 
     pub fn any_holds(&self, document: &Document) -> bool {
         self.0.iter().any(|(path, patterns)| holds(document, path, patterns))
+    }
+
+    /// Whether the input shows none of the attributes, and may hide one.
+    pub fn are_hidden(&self, side: ResourceSide) -> bool {
+        side.gaps.is_some()
+            && self.0.keys().all(|path| values_at(side.document, path).is_empty())
+            && self.0.keys().any(|path| is_hidden(side, &Path::default(), path))
+    }
+}
+
+/// Whether the input hides the dotted path `rest` inside the value at `path`.
+fn is_hidden(side: ResourceSide, path: &Path, rest: &str) -> bool {
+    let node = match side.at(path) {
+        Seen::Present(node) if !rest.is_empty() => node,
+        Seen::Present(_) | Seen::Absent => return false,
+        Seen::Hidden => return true,
+    };
+
+    let document = side.document;
+    let child = |step: Step| Path([&path.0[..], &[step]].concat());
+    match document.kind(node) {
+        NodeKind::List => {
+            (0..document.len(node)).any(|index| is_hidden(side, &child(Step::Index(index as i64)), rest))
+        }
+        NodeKind::Map => {
+            let (name, rest) = rest.split_once('.').unwrap_or((rest, ""));
+            let mut keys = document.members(node).map(|member| document.text(member.key));
+            let key = keys.find(|key| matches_key(&fold_name(name), key)).unwrap_or_else(|| name.to_owned());
+            is_hidden(side, &child(Step::Key(key)), rest)
+        }
+        _ => false,
     }
 }
 

@@ -75,7 +75,10 @@ pub fn finding(
             format!("`{name}` is marked as changed, but the plan omits its value.{replacement_note}")
         }
         Cause::Masked => format!("`{name}` changes (sensitive value).{replacement_note}"),
-        _ if decision.plan_metadata.is_printed => {
+        _ if decision.plan_metadata.reformatted.meet(path) => {
+            format!("Only the whitespace of `{name}` changes.{replacement_note}")
+        }
+        _ if decision.plan_metadata.has_elided_values => {
             format!(
                 "`{name}` is marked as changed, but the text does not show the difference.{replacement_note}"
             )

@@ -1,39 +1,87 @@
 //! ECS fills in defaults that a task definition omits. Beside a real edit, they force nothing.
 
+use super::{RowFacts, is_edit};
 use crate::diff::decide::Documents;
+use crate::model::Truth;
 use crate::normalize::is_container_default;
-use crate::providers::facts::uses_awsvpc;
+use crate::providers::facts::has_awsvpc_mode;
+use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Cause, DiffRow, Evidence, ReallyChanges};
-use crate::syntax::cursor::Cursor;
 use json_diff::path::{Path, PathSyntax};
 
-/// Marks the rows inside `document` that only add or remove a default, unless no other row shows an edit.
-pub fn clear_container_defaults(resource: &Documents, document: &Path, rows: &mut [DiffRow]) {
-    if !matches!(document.to_string().as_str(), "container_definitions" | "containerDefinitions") {
-        return;
+const HIDDEN_NETWORK_MODE: &str =
+    "Equivalent only if the network mode is `awsvpc`, which the input does not show.";
+
+/// Tells which rows of a task definition's containers only add or remove a default.
+pub struct ContainerDefaults {
+    is_awsvpc: Truth,
+}
+
+impl ContainerDefaults {
+    /// `None` unless `document` is the attribute with the containers.
+    pub fn of(resource: &Documents, document: &Path) -> Option<ContainerDefaults> {
+        if !matches!(document.to_string().as_str(), "container_definitions" | "containerDefinitions") {
+            return None;
+        }
+
+        let [old, new] = resource.sides().map(has_awsvpc_mode);
+        Some(ContainerDefaults { is_awsvpc: old.min(new) })
     }
 
-    let is_awsvpc = [&resource.old, &resource.new].iter().all(|task| uses_awsvpc(Cursor::root(task)));
-    let is_default = |row: &DiffRow| is_default_row(row, is_awsvpc) == Some(true);
-    if !rows.iter().any(|row| super::is_edit(row) && !is_default(row)) {
-        return;
+    /// Marks the defaults as likely equivalent, unless no other row may explain the change.
+    pub fn clear(&self, rows: &mut [DiffRow]) {
+        if !rows.iter().any(|row| is_edit(row) && self.is_default(row) != Truth::Yes) {
+            return;
+        }
+
+        for row in rows.iter_mut().filter(|row| self.is_default(row) == Truth::Yes) {
+            row.cause = Cause::Default;
+            row.really_changes = ReallyChanges::ProbablyNot;
+            row.evidence = Some(Evidence { reason: "ECS fills in this default.".to_owned() });
+        }
     }
 
-    for row in rows.iter_mut().filter(|row| is_default(row)) {
-        row.cause = Cause::Default;
-        row.really_changes = ReallyChanges::ProbablyNot;
-        row.evidence = Some(Evidence { reason: "ECS fills in this default.".to_owned() });
+    /// Marks the rows that a hidden network mode could excuse as undecided. Beside an edit, nothing shows that they force anything.
+    pub fn doubt(&self, rows: &mut [DiffRow]) {
+        let has_edit = self.has_edit(rows);
+        for row in rows.iter_mut().filter(|row| self.is_default(row) == Truth::Maybe) {
+            row.cause = Cause::Default;
+            row.really_changes = ReallyChanges::Unknown;
+            row.evidence = Some(Evidence { reason: HIDDEN_NETWORK_MODE.to_owned() });
+            row.forces_replace &= !has_edit;
+        }
+    }
+
+    fn has_edit(&self, rows: &[DiffRow]) -> bool {
+        rows.iter().any(|row| is_edit(row) && self.is_default(row) == Truth::No)
+    }
+
+    fn is_default(&self, row: &DiffRow) -> Truth {
+        let ((Some(value), None) | (None, Some(value))) = (&row.old, &row.new) else { return Truth::No };
+        let (Ok(path), Some(json)) = (Path::parse(&row.path, PathSyntax::Own), &value.text) else {
+            return Truth::No;
+        };
+
+        // The first key is the attribute.
+        let inside: Vec<&str> = path.keys().skip(1).collect();
+        if is_container_default(&inside, json) {
+            return Truth::Yes;
+        }
+
+        // The normalizer compares it with the container's port, which a row lacks. In this mode, ECS accepts no other.
+        if inside == ["portMappings", "hostPort"] { self.is_awsvpc } else { Truth::No }
     }
 }
 
-fn is_default_row(row: &DiffRow, is_awsvpc: bool) -> Option<bool> {
-    let ((Some(value), None) | (None, Some(value))) = (&row.old, &row.new) else { return None };
-    let path = Path::parse(&row.path, PathSyntax::Own).ok()?;
+impl ReviewedResource {
+    /// The condition under which the containers are equivalent, if only a hidden network mode leaves that open.
+    pub fn hidden_network_doubt(&self, difference: &AssessedDifference) -> Option<&'static str> {
+        self.documents.gaps.as_ref()?;
+        let defaults = ContainerDefaults::of(&self.documents, &difference.path)?;
 
-    // The first key is the attribute.
-    let inside: Vec<&str> = path.keys().skip(1).collect();
-    let json = value.text.as_deref()?;
-    // The normalizer compares it with the container's port, which a row lacks. In this mode, ECS accepts no other.
-    let is_container_port = is_awsvpc && inside == ["portMappings", "hostPort"];
-    Some(is_container_port || is_container_default(&inside, json))
+        let facts = RowFacts { is_computed: &|_| false, is_open: &|_| false, states: None };
+        let rows = self.rows(std::slice::from_ref(difference), facts);
+        let has_doubt = rows.iter().any(|row| defaults.is_default(row) == Truth::Maybe);
+        (has_doubt && !defaults.has_edit(&rows)).then_some(HIDDEN_NETWORK_MODE)
+    }
 }

@@ -77,7 +77,7 @@ impl ReviewedResource {
         let mut rules = self.decision().differences.rules().rules().iter();
         // Plan text does not contain the values that it marks.
         let metadata = &self.decision().plan_metadata;
-        let has_mark = !metadata.is_printed
+        let has_mark = !metadata.has_elided_values
             && !metadata.secrets_follow_moves
             && self.explained.masking.marks().any(is_positional);
         has_mark
@@ -88,13 +88,13 @@ impl ReviewedResource {
 
     /// Whether plan text prints some blocks of a list without saying where they are.
     pub fn omits_indexes(&self, list: &Path) -> bool {
-        self.decision().plan_metadata.unindexed.end_at(list) && !self.is_single(list)
+        self.documents.gaps.as_ref().is_some_and(|gaps| gaps.unindexed_lists.contains(list))
     }
 
     /// Whether a list may have elements that plan text does not print.
     pub(super) fn is_excerpt(&self, list: &Path) -> bool {
-        let abridged = &self.decision().plan_metadata.abridged;
-        self.omits_indexes(list) || (abridged.cover(list) && !self.is_single(list))
+        let is_partial = self.documents.gaps.as_ref().is_some_and(|gaps| gaps.is_in_partial_list(list));
+        self.omits_indexes(list) || (is_partial && !self.is_single(list))
     }
 
     fn is_single(&self, list: &Path) -> bool {

@@ -18,7 +18,7 @@ use crate::schema::{
     ValueType,
 };
 use crate::syntax::cursor::Cursor;
-use container_defaults::clear_container_defaults;
+use container_defaults::ContainerDefaults;
 use json_diff::diff::{DiffSite, PairedElement, PathId};
 use json_diff::json::{self, Document};
 use json_diff::path::{Path, Step};
@@ -216,8 +216,14 @@ impl<'r> RowBuilder<'r> {
             let inner = self.compared.with_documents(site, old, new);
             let mut rows = self.inner_rows(inner, site.path, false);
             mark_empty_strings_as_real(&mut rows);
-            clear_container_defaults(&self.reviewed.documents, &difference.path, &mut rows);
-            if let Some(rows) = self.in_place_of(difference, rows) {
+            let defaults = ContainerDefaults::of(&self.reviewed.documents, &difference.path);
+            if let Some(defaults) = &defaults {
+                defaults.clear(&mut rows);
+            }
+            if let Some(mut rows) = self.in_place_of(difference, rows) {
+                if let Some(defaults) = &defaults {
+                    defaults.doubt(&mut rows);
+                }
                 return rows;
             }
         }

@@ -1,5 +1,6 @@
 //! Decides which unchanged values may identify a list element. Masking misses some secrets, so only plain settings qualify.
 
+use crate::model::is_marker;
 use crate::syntax::cursor::Cursor;
 use json_diff::json::NodeKind;
 
@@ -63,7 +64,7 @@ pub fn is_plain_member(element: Cursor, key: &str, value: Cursor) -> bool {
 
 /// A short string that is neither a URL, a placeholder nor generated.
 pub fn plain_text(value: Cursor) -> Option<String> {
-    if value.json().len() > 6 * MAX_LENGTH || value.is_opaque() {
+    if value.json().len() > 6 * MAX_LENGTH || value.is_opaque() || is_marker(value.json()) {
         return None;
     }
 

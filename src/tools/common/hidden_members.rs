@@ -1,46 +1,39 @@
-//! Keeps a tool's pairing of list elements that its text prints only in part.
+//! Writes the marker of hidden values into the JSON that a text reader builds.
 //!
-//! Two elements that exchange their visible values look reordered, although their hidden members stay in place. Both sides of each
-//! element therefore get a member that stands for the hidden ones. No normalizer can then equate it with any other element.
+//! Two list elements that exchange their visible values look reordered, although their hidden members stay in place. The marker of a
+//! partly printed element therefore includes its position. No normalizer can then equate it with any other element.
 
-use json_diff::diff::HIDDEN_MEMBERS;
-use std::ops::Range;
+use crate::model::HIDDEN;
+use std::borrow::Cow;
 
-/// Adds that member to the object at the end of `json`, which may be encoded as a string.
+/// The JSON for a value that is not printed.
+pub fn hidden_value() -> String {
+    format!("\"{HIDDEN}\"")
+}
+
+/// The JSON for the member that stands for the hidden ones of an object.
+pub fn hidden_member() -> String {
+    format!("\"{HIDDEN}\":\"{HIDDEN}\"")
+}
+
+/// Adds that member, with a position, to the object at the end of `json`, which may be encoded as a string.
 pub fn add_hidden_members(json: &mut String, position: usize) {
     let (closer, quote) = if json.ends_with('"') { ("}\"", "\\\"") } else { ("}", "\"") };
     let Some(open) = json.strip_suffix(closer) else { return };
 
-    let comma = if open.ends_with('{') { "" } else { "," };
-    let member = format!("{comma}{quote}{HIDDEN_MEMBERS}{quote}:{quote}(unchanged {position}){quote}");
-    json.insert_str(open.len(), &member);
-}
-
-/// Removes those members from a JSON text, also from the documents that its strings encode.
-pub fn remove_hidden_members(json: &mut String) {
-    let mut from = 0;
-    while let Some(key) = json[from..].find(HIDDEN_MEMBERS).map(|offset| from + offset) {
-        match member_around(json, key) {
-            Some(member) => {
-                from = member.start;
-                json.replace_range(member, "");
-            }
-            None => from = key + HIDDEN_MEMBERS.len(),
-        }
+    let start = format!("{quote}{HIDDEN}{quote}:{quote}{HIDDEN}");
+    if open.ends_with(&format!("{start}{quote}")) {
+        json.insert_str(open.len() - quote.len(), &position.to_string());
+        return;
     }
+
+    let comma = if open.ends_with('{') { "" } else { "," };
+    json.insert_str(open.len(), &format!("{comma}{start}{position}{quote}"));
 }
 
-/// The range of the added member whose key starts at `key`, with the comma before it.
-fn member_around(json: &str, key: usize) -> Option<Range<usize>> {
-    let before = json[..key].strip_suffix('"')?.trim_end_matches('\\');
-    let quote = &json[before.len()..key];
-
-    let value = json[key..].strip_prefix(&format!("{HIDDEN_MEMBERS}{quote}:{quote}(unchanged "))?;
-    let rest = value
-        .trim_start_matches(|digit: char| digit.is_ascii_digit())
-        .strip_prefix(')')?
-        .strip_prefix(quote)?;
-    Some(before.strip_suffix(',').unwrap_or(before).len()..json.len() - rest.len())
+/// Spells the marker's character as an escape sequence, so that a printed string is never taken for it.
+pub fn without_marker(printed: &str) -> Cow<'_, str> {
+    if printed.contains(HIDDEN) { printed.replace(HIDDEN, "\\ufdd0").into() } else { printed.into() }
 }
 
 #[cfg(test)]
@@ -48,14 +41,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_added_member_is_removed_again() {
-        for original in [r#"{"a":"…"}"#, "{}", r#""{\"a\":1}""#] {
-            let mut json = original.to_owned();
+    fn an_element_gets_one_member_with_its_position() {
+        let table = [
+            ("{}", r#"{"?":"?12"}"#),
+            (r#"{"a":1}"#, r#"{"a":1,"?":"?12"}"#),
+            (r#"{"a":1,"?":"?"}"#, r#"{"a":1,"?":"?12"}"#),
+            (r#""{\"a\":1}""#, r#""{\"a\":1,\"?\":\"?12\"}""#),
+        ];
+        for (element, expected) in table {
+            let mut json = element.replace('?', HIDDEN);
             add_hidden_members(&mut json, 12);
-            assert_ne!(json, original);
-
-            remove_hidden_members(&mut json);
-            assert_eq!(json, original);
+            assert_eq!(json.replace(HIDDEN, "?"), expected);
         }
     }
 }

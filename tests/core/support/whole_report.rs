@@ -1,5 +1,6 @@
 //! Reads every part of a report, and checks that the parts are consistent.
 
+use json_diff::diff::HIDDEN;
 use json_diff::json::{Limits, NodeId, NodeKind, read};
 use json_diff::kinds::Severity;
 use std::collections::BTreeSet;
@@ -34,6 +35,11 @@ fn rules(dice: &mut Dice) -> String {
     format!("{{\"*\":{{{}}}}}", rules.join(","))
 }
 
+/// Whether a text has the marker, as a character or as an escape sequence.
+fn has_marker(text: &str) -> bool {
+    text.contains(HIDDEN) || ["\\u{fdd0}", "\\ufdd0", "\\uFDD0"].iter().any(|escaped| text.contains(escaped))
+}
+
 /// Reads a whole report, and returns an inconsistency if it has one.
 pub fn fault(comparison: &Comparison, text: &str) -> Option<String> {
     let report = comparison.report();
@@ -57,8 +63,10 @@ pub fn fault(comparison: &Comparison, text: &str) -> Option<String> {
                 resource.address
             ));
         }
-        for (_, read) in ACCESSORS {
-            let _ = read(comparison, resource.id);
+        for (name, read) in ACCESSORS {
+            if has_marker(&read(comparison, resource.id)) && !has_marker(text) {
+                return Some(format!("{name} of {} has the marker of a hidden value", resource.address));
+            }
         }
     }
     all.sort_unstable();

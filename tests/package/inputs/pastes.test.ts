@@ -92,7 +92,7 @@ test.each([
   ],
   [
     `- "a",\n] -> ${UNKNOWN} # forces replacement`,
-    `~ unknown_attribute = [\n- "a",\n] -> ${UNKNOWN} # forces replacement`,
+    `~ "(unnamed)" = [\n- "a",\n] -> ${UNKNOWN} # forces replacement`,
   ],
 ])("a collection: %s", (text, printed) => {
   expect(changes(text)).toEqual(changes(printed));

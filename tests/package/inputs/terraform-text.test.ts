@@ -342,7 +342,7 @@ test("an unmarked set element with an unknown value is new, as in Terraform 0.12
   expect(first(text).findings).toMatchObject([{ path: "route[0].gateway", class: "unknown" }]);
 });
 
-test("an object with hidden members does not look empty in a document", () => {
+test("an object with hidden members is an excerpt, also in a document", () => {
   const text = planText("update", [
     "~ policy = jsonencode(",
     "    ~ {",
@@ -351,13 +351,7 @@ test("an object with hidden members does not look empty in a document", () => {
     "      }",
     "  )",
   ]);
-  expect(differences(first(text))).toMatchInlineSnapshot(`
-    [
-      [
-        "policy",
-        ""{\\"...\\":\\"(unchanged)\\"}"",
-        ""{\\"sub\\":\\"main\\",\\"...\\":\\"(unchanged)\\"}"",
-      ],
-    ]
-  `);
+  expect(first(text).findings).toMatchObject([
+    { path: "policy", cause: "real", old: { text: '"{}"', isExcerpt: true }, new: { isExcerpt: true } },
+  ]);
 });

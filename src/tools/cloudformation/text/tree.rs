@@ -13,18 +13,22 @@
 //! Lists are printed as hunks of a line diff. Booleans that change, and the values of added and removed keys, are not printed.
 
 use super::line::{Branch, DiffHeader, content, marked};
-use super::values::{self, OMITTED, REPLACED, is_function};
-use crate::model::ResourceChange;
+use super::values::{self, REPLACED, is_function};
+use crate::model::{HIDDEN, ResourceChange};
 use crate::schema::{Action, Event};
 use crate::tools::cloudformation::change_set::{UNKNOWN, with_unknowns};
 use crate::tools::cloudformation::difference::Chance;
 use crate::tools::cloudformation::value::{Expr, Fields};
+use crate::tools::common::hidden_members::without_marker;
 use crate::tools::common::literal::is_redacted;
 use crate::tools::common::log::LogLine;
 use crate::tools::common::text_plan::MAX_DEPTH;
 use json_diff::diagnostic::Span;
 use json_diff::path::{Path, Step};
 use std::collections::BTreeMap;
+
+/// The line that separates the hunks of an excerpt, which stays text.
+const ELLIPSIS: &str = "...";
 
 /// An old and a new value.
 type Sides = [Expr; 2];
@@ -38,6 +42,8 @@ pub struct PropertyTree<'t> {
     pub hidden: Vec<Path>,
     /// Paths whose values are excerpts or placeholders.
     pub partial: Vec<Path>,
+    /// Objects of which only the changed keys are printed.
+    pub partial_objects: Vec<Path>,
     /// Properties, and the replaced resources that excerpts of them reference.
     pub references: Vec<(String, String)>,
     /// The first place where lines are missing or unrecognized.
@@ -57,6 +63,7 @@ impl PropertyTree<'_> {
         change.hidden_changes = self.hidden.into_iter().map(|path| (path, Event::ValueHidden)).collect();
         change.inexact_paths.clone_from(&self.partial);
         change.redacted_paths = self.partial;
+        change.gaps.partial_objects.extend(self.partial_objects);
     }
 }
 
@@ -162,7 +169,7 @@ impl<'t> TreeParser<'t> {
 
     fn omitted(&mut self) -> Expr {
         self.mark_partial();
-        Expr::Text(OMITTED.to_owned())
+        Expr::Text(HIDDEN.to_owned())
     }
 
     /// Reads the lines below a changed property or key.
@@ -234,7 +241,7 @@ impl<'t> TreeParser<'t> {
         if !rest.is_empty() || is_redacted(&text) {
             self.mark_partial();
         }
-        text
+        without_marker(&text).into_owned()
     }
 
     fn unpadded<'l>(&self, line: &'l str) -> &'l str {
@@ -243,6 +250,7 @@ impl<'t> TreeParser<'t> {
 
     /// Reads sibling keys, such as `[~] .Name:`, up to the last branch. Returns the old and the new object.
     fn members(&mut self) -> Sides {
+        self.tree.partial_objects.push(self.path());
         let mut sides = [Fields::new(), Fields::new()];
         loop {
             let Some((branch, (mark, key))) = self.branch().and_then(|next| Some((next, next.key()?))) else {
@@ -277,7 +285,7 @@ impl<'t> TreeParser<'t> {
         while let Some(range) = header {
             self.advance();
             if !range.starts_with("@@ -1,") {
-                texts = texts.map(|text| text + OMITTED + "\n");
+                texts = texts.map(|text| text + ELLIPSIS + "\n");
             }
             let lengths = self.hunk(&mut texts);
             let stated = range.split(' ').filter_map(|side| side.split_once(',')?.1.parse::<usize>().ok());
@@ -292,7 +300,7 @@ impl<'t> TreeParser<'t> {
             return [old, with_unknowns(&new)];
         }
         self.mark_partial();
-        let [old, new] = texts.map(|text| text + OMITTED);
+        let [old, new] = texts.map(|text| text + ELLIPSIS);
         let new = if differs_only_in_unknowns(&old, &new) { Expr::Unknown } else { Expr::Text(new) };
         [Expr::Text(old), new]
     }

@@ -1,12 +1,10 @@
 //! Converts printed values to expressions.
 
+use crate::model::HIDDEN;
 use crate::syntax::cursor::Cursor;
 use crate::tools::cloudformation::functions;
 use crate::tools::cloudformation::value::Expr;
 use json_diff::json::{self, Limits};
-
-/// Stands for a value, or for lines of one, that the text does not show.
-pub const OMITTED: &str = "...";
 
 /// The CDK appends this to a logical ID in the references to a replaced resource.
 pub const REPLACED: &str = "(replaced)";
@@ -56,7 +54,7 @@ pub fn with_calls(value: &Expr) -> Expr {
 
 fn apply(name: &str, argument: &Expr) -> Option<Expr> {
     let id = |value: &Expr| {
-        let text = value.scalar().filter(|text| *text != OMITTED)?;
+        let text = value.scalar().filter(|text| *text != HIDDEN)?;
         Some(text.trim_end_matches(REPLACED).trim_end().to_owned())
     };
     match (name, argument.items()) {

@@ -4,7 +4,7 @@ use super::lists::PrintedList;
 use super::properties::{PrintedProperty, PropertyValue};
 use crate::model::ResourceChange;
 use crate::schema::{Action, Event};
-use crate::tools::common::hidden_members::add_hidden_members;
+use crate::tools::common::hidden_members::{add_hidden_members, without_marker};
 use crate::tools::common::literal::{go_string, is_redacted};
 use crate::tools::common::text_plan::{SENSITIVE, UNKNOWN};
 use json_diff::json::quoted;
@@ -134,7 +134,8 @@ impl SideBuilder<'_> {
     fn skip_items(&mut self, list: &mut PrintedList, count: usize) {
         if count > MAX_SKIPPED_ITEMS - self.skipped_items {
             self.change.is_redacted = true;
-            self.change.unindexed_paths.push(self.path());
+            let path = self.path();
+            self.change.gaps.unindexed_lists.insert(path);
             list.0.push([None, None]);
             return;
         }
@@ -215,7 +216,7 @@ impl SideBuilder<'_> {
                     self.change.inexact_paths.push(self.path());
                     self.change.is_redacted |= !marker.is_empty();
                 }
-                [text; 2].map(|text| quoted(text))
+                [text; 2].map(|text| quoted(&without_marker(text)))
             }
             PropertyValue::Container { is_list, encoding, children } => {
                 self.nested(children, *is_list, *encoding, marker)
@@ -236,8 +237,11 @@ impl SideBuilder<'_> {
         if marker == "~" || encoding.is_some() {
             self.change.inexact_paths.push(self.path());
         }
-        if marker == "~" && is_list {
-            self.change.abridged_paths.push(self.path());
+        if marker == "~" {
+            let path = self.path();
+            let gaps = &mut self.change.gaps;
+            let partial = if is_list { &mut gaps.partial_lists } else { &mut gaps.partial_objects };
+            partial.insert(path);
         }
 
         // Decoding YAML drops comments such as `#cloud-config`, and a removal with an addition can hide a move.

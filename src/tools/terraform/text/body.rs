@@ -8,6 +8,7 @@
 use super::landmark::{Landmark, indentation, is_diff_line, is_fence, split_name, undecorated};
 use super::tree::{DiffEntry, DiffMark, DiffValue};
 use super::{heredoc, scalar, wrappers};
+use crate::model::UNNAMED;
 use crate::tools::common::literal::go_string;
 use crate::tools::common::log::LogLine;
 use crate::tools::common::text_plan::MAX_DEPTH;
@@ -18,9 +19,6 @@ const MASK: &str = "***";
 
 /// The number of columns by which Terraform indents each level of a value.
 const INDENT_WIDTH: usize = 4;
-
-/// The name for list elements whose attribute is not in the fragment.
-const UNKNOWN_ATTRIBUTE: &str = "unknown_attribute";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum BodyKind {
@@ -117,7 +115,7 @@ impl<'t> BodyParser<'t> {
         let count = elements.count();
         let is_list = count > 0;
         if is_list {
-            entry.key = Some(UNKNOWN_ATTRIBUTE.into());
+            entry.key = Some(UNNAMED.into());
             entry.value = DiffValue::List(entries.split_off(entries.len() - count));
             self.finish_entry(&mut entry);
         }
@@ -465,6 +463,9 @@ impl<'t> BodyParser<'t> {
         };
         let mut entries = self.children(entry, closer);
 
+        if entry.is_truncated && closer == "}" {
+            entries.pop_if(|last| is_cut_key(last));
+        }
         if entry.is_truncated && entries.is_empty() {
             return Some(DiffValue::Omitted);
         }
@@ -482,7 +483,7 @@ impl<'t> BodyParser<'t> {
     /// Keeps list elements whose opening line is missing.
     fn name_elements(&mut self, entries: &mut [DiffEntry]) {
         for entry in entries.iter_mut().filter(|entry| entry.key.is_none() && !entry.is_hidden()) {
-            entry.key = Some(UNKNOWN_ATTRIBUTE.into());
+            entry.key = Some(UNNAMED.into());
             entry.is_block = true;
             entry.is_truncated = true;
             self.mark_damaged();
@@ -503,6 +504,12 @@ impl<'t> BodyParser<'t> {
         self.rest = heredoc.rest.trim();
         DiffValue::Heredoc(Box::new(heredoc.sides))
     }
+}
+
+/// Whether the last line of a map ends before its `=`, so that the key was read as an element.
+fn is_cut_key(entry: &DiffEntry) -> bool {
+    let is_scalar = matches!(entry.value, DiffValue::String(_) | DiffValue::Omitted);
+    entry.key.is_none() && entry.new.is_none() && is_scalar && !entry.forces_replacement
 }
 
 /// Whether text without a key starts a value. Compact JSON and `[...]` do not count.

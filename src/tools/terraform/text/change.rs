@@ -6,7 +6,7 @@ use super::tree::{DiffEntry, DiffMark, DiffValue};
 use super::values::SideWriter;
 use crate::model::address::type_in;
 use crate::model::address::without_instances;
-use crate::model::{OldObject, ResourceChange, Section, unmarked_copies};
+use crate::model::{Gaps, OldObject, OmittedMembers, ResourceChange, Section, unmarked_copies};
 use crate::schema::{Action, Stated};
 use crate::tools::common::text_plan::TextPlan;
 use crate::tools::terraform::plan::{OTHER_REASONS, is_removal_requested};
@@ -55,6 +55,7 @@ pub fn resource(
         Some(Action::Delete | Action::Forget) => DiffMark::Remove,
         _ => DiffMark::Same,
     };
+    let omitted = omitted_members(header, &body);
     let shown_secrets = shown_secrets(r#type, &body.entries);
     let facts = writer.write(&DiffEntry {
         mark,
@@ -74,10 +75,7 @@ pub fn resource(
         replace_paths: if action == Action::Replace { facts.replace_paths } else { Vec::new() },
         hidden_changes: facts.hidden_changes,
         redacted_paths: facts.redacted_paths,
-        unindexed_paths: facts.unindexed_paths,
-        abridged_paths: facts.abridged_paths,
-        lists_all_attributes: action == Action::Delete && body.damage.is_none(),
-        lists_all_blocks: body.hides_blocks == Some(false) && body.damage.is_none(),
+        gaps: Gaps { omitted, ..facts.gaps },
         inexact_paths: facts.inexact_paths,
         is_redacted: facts.is_redacted || body.damage.is_some(),
         secrets: facts.sensitive_paths.iter().flat_map(unmarked_copies).chain(shown_secrets).collect(),
@@ -87,6 +85,15 @@ pub fn resource(
         open_references: configured.clone().unwrap_or_default(),
         configured,
         ..from_header(plan, header, action)
+    }
+}
+
+fn omitted_members(header: &ResourceHeader, body: &ResourceBody) -> OmittedMembers {
+    match header.action {
+        _ if body.damage.is_some() => OmittedMembers::AttributesAndBlocks,
+        Some(Action::Create | Action::Delete) => OmittedMembers::Nothing,
+        _ if body.hides_blocks == Some(false) => OmittedMembers::Attributes,
+        _ => OmittedMembers::AttributesAndBlocks,
     }
 }
 

@@ -1,8 +1,9 @@
 //! Converts a printed diff to old and new JSON, and records what the JSON cannot express.
 
 use super::tree::{DiffEntry, DiffMark, DiffValue};
+use crate::model::Gaps;
 use crate::schema::Event;
-use crate::tools::common::hidden_members::add_hidden_members;
+use crate::tools::common::hidden_members::{add_hidden_members, hidden_member, hidden_value, without_marker};
 use crate::tools::common::literal::is_redacted;
 use crate::tools::common::text_plan::{SENSITIVE, UNKNOWN};
 use json_diff::json::push_quoted;
@@ -12,12 +13,8 @@ use std::collections::BTreeSet;
 /// Each level of `jsonencode` doubles the backslashes.
 const MAX_JSON_DEPTH: usize = 4;
 
-/// Limits the filler elements that keep list indexes correct, over the whole input.
+/// Limits the markers that keep list indexes correct, over the whole input.
 const MAX_PADDING: usize = 100_000;
-
-/// The JSON for an element that Terraform hides, and for a value that the poster removed.
-const UNCHANGED: &str = "\"(unchanged)\"";
-const OMITTED: &str = "\"...\"";
 
 /// Indexes into `[old, new]` pairs.
 const OLD: usize = 0;
@@ -35,8 +32,7 @@ pub struct DiffFacts {
     pub hidden_changes: Vec<(Path, Event)>,
     pub inexact_paths: Vec<Path>,
     pub redacted_paths: Vec<Path>,
-    pub unindexed_paths: Vec<Path>,
-    pub abridged_paths: Vec<Path>,
+    pub gaps: Gaps,
     pub sensitive_paths: Vec<Path>,
     /// Top-level attributes that are or contain unknown values.
     pub unknown: BTreeSet<String>,
@@ -78,6 +74,12 @@ impl<'p> Trail<'p> {
         let path = self.path();
         if !path.0.is_empty() && paths.last() != Some(&path) {
             paths.push(path);
+        }
+    }
+
+    fn insert_into(&self, paths: &mut BTreeSet<Path>) {
+        if self.parent.is_some() {
+            paths.insert(self.path());
         }
     }
 }
@@ -135,6 +137,8 @@ impl SideWriter {
         }
         if entry.is_truncated {
             trail.add_to(&mut self.facts.inexact_paths);
+            // Whatever was cut off is hidden too.
+            trail.insert_into(&mut self.facts.gaps.partial_objects);
         }
         if let Some(new) = &entry.new {
             self.value(entry, &entry.value, [mask[OLD], false], trail);
@@ -175,14 +179,14 @@ impl SideWriter {
         match value {
             DiffValue::Literal(literal) => self.push(mask, literal),
             DiffValue::String(text) => {
-                self.for_sides(mask, |json| push_quoted(json, text));
+                self.for_sides(mask, |json| push_quoted(json, &without_marker(text)));
                 if is_redacted(text) {
                     self.placeholder(mask != BOTH && !matches!(entry.new, Some(DiffValue::Unknown)), trail);
                 }
             }
             DiffValue::Heredoc(texts) => {
                 for side in (0..2).filter(|side| mask[*side]) {
-                    push_quoted(&mut self.json[side], &texts[side]);
+                    push_quoted(&mut self.json[side], &without_marker(&texts[side]));
                     if is_redacted(&texts[side]) {
                         self.placeholder(entry.mark != DiffMark::Same, trail);
                     }
@@ -202,7 +206,7 @@ impl SideWriter {
                 self.explained += usize::from(trail.json_depth == 0);
             }
             DiffValue::Omitted | DiffValue::Hidden(_) | DiffValue::Json(_) => {
-                self.push(mask, OMITTED);
+                self.push(mask, &hidden_value());
                 self.placeholder(mask != BOTH, trail);
             }
         }
@@ -236,13 +240,16 @@ impl SideWriter {
             let first = &group[0];
             let child = trail.child(first.key.as_deref(), 0);
             if hides_blocks && first.is_block {
-                child.add_to(&mut self.facts.unindexed_paths);
+                child.insert_into(&mut self.facts.gaps.unindexed_lists);
             }
 
             let is_unchanged_secret =
                 matches!(group, [DiffEntry { mark: DiffMark::Same, value: DiffValue::Sensitive, .. }]);
             if (first.is_hidden() || is_unchanged_secret) && !first.forces_replacement {
                 trail.add_to(&mut self.facts.inexact_paths);
+                if !trail.is_sealed {
+                    trail.insert_into(&mut self.facts.gaps.partial_objects);
+                }
                 if is_unchanged_secret {
                     self.value(first, &first.value, NEITHER, &child);
                 }
@@ -250,14 +257,9 @@ impl SideWriter {
                 self.member(group, is_block, mask, &child);
             }
         }
-        // A document is shown whole, so an object whose visible members are all added or removed must not look empty.
-        let is_one_side_empty = self.json[OLD].ends_with('{') != self.json[NEW].ends_with('{');
-        if trail.json_depth > 0
-            && mask == BOTH
-            && is_one_side_empty
-            && entries.iter().any(DiffEntry::is_hidden)
-        {
-            self.element(mask, &format!("{OMITTED}:{UNCHANGED}"));
+        // No path reaches into an encoded document, so it holds its gaps itself.
+        if trail.json_depth > 0 && mask == BOTH && entries.iter().any(DiffEntry::is_hidden) {
+            self.element(mask, &hidden_member());
         }
         self.push(mask, "}");
     }
@@ -278,7 +280,7 @@ impl SideWriter {
 
         self.separate(mask);
         self.for_sides(mask, |json| {
-            push_quoted(json, group[0].key.as_deref().unwrap_or_default());
+            push_quoted(json, &without_marker(group[0].key.as_deref().unwrap_or_default()));
             json.push(':');
         });
 
@@ -297,7 +299,7 @@ impl SideWriter {
         });
     }
 
-    /// Writes a list. Hidden elements become filler, so that later elements keep their indexes.
+    /// Writes a list. Hidden elements become markers, so that later elements keep their indexes.
     fn list(&mut self, entries: &[DiffEntry], is_truncated: bool, mask: SideMask, trail: &Trail) {
         self.push(mask, "[");
         // The index of the next element on the old and on the new side.
@@ -308,7 +310,7 @@ impl SideWriter {
         for (position, entry) in entries.iter().enumerate().filter(|(_, entry)| !is_unknown_block(entry)) {
             if let DiffValue::Hidden(count) = entry.value {
                 trail.add_to(&mut self.facts.inexact_paths);
-                trail.add_to(&mut self.facts.abridged_paths);
+                trail.insert_into(&mut self.facts.gaps.partial_lists);
                 let count = if position + 1 < entries.len() { self.pad(count, mask) } else { 0 };
                 indexes = indexes.map(|index| index + count);
                 continue;
@@ -336,13 +338,11 @@ impl SideWriter {
             indexes = [indexes[OLD] + usize::from(sides[OLD]), indexes[NEW] + usize::from(sides[NEW])];
         }
 
-        // A document is shown whole, so a list whose visible elements are all added or removed must not look empty.
-        if trail.json_depth > 0 && mask == BOTH && (indexes[OLD] == 0) != (indexes[NEW] == 0) {
-            if entries.iter().any(|entry| matches!(entry.value, DiffValue::Hidden(1..))) {
-                self.element(mask, UNCHANGED);
-            } else if is_truncated || entries.iter().any(DiffEntry::is_hidden) {
-                self.element(mask, OMITTED);
-            }
+        // An encoded list needs a marker only if one side has no element yet. Otherwise, it would be compared with a real one.
+        let is_one_side_empty = mask == BOTH && (indexes[OLD] == 0) != (indexes[NEW] == 0);
+        let has_gap = is_truncated || entries.iter().any(DiffEntry::is_hidden);
+        if trail.json_depth > 0 && is_one_side_empty && has_gap {
+            self.element(mask, &hidden_value());
         }
         self.push(mask, "]");
     }
@@ -351,7 +351,7 @@ impl SideWriter {
         let count = count.min(MAX_PADDING - self.padding);
         self.padding += count;
         for _ in 0..count {
-            self.element(mask, UNCHANGED);
+            self.element(mask, &hidden_value());
         }
         count
     }

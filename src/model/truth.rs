@@ -1,0 +1,15 @@
+//! The answer to a question that the input may leave open.
+
+/// Three-valued logic, in which `min` is conjunction and `max` is disjunction.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Truth {
+    No,
+    Maybe,
+    Yes,
+}
+
+impl From<bool> for Truth {
+    fn from(holds: bool) -> Truth {
+        if holds { Truth::Yes } else { Truth::No }
+    }
+}
