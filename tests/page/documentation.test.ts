@@ -16,14 +16,30 @@ await init();
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, "..", "..", path), "utf8");
 
-/** Each section of docs/differences.md: its cause, and the parts of its example by name. */
-const CAUSES = [...read("docs/differences.md").matchAll(/^### .+\n\n`(.+?)`[\s\S]*?```jsonc\n([^`]+)/gm)].map(
+const DIFFERENCES = read("docs/differences.md");
+
+/** Each section of docs/differences.md: its cause, and the parts of its playground by name. */
+const PLAYGROUNDS = [...DIFFERENCES.matchAll(/^### .+\n\n`(.+?)`[\s\S]*?```jsonc\n([^`]+)/gm)].map(
   ([, cause = "", example = ""]) => {
     const entries = [...example.matchAll(/^\/\/ (\w+)\s(.+)/gm)].map(([, name, text]) => [name, text]);
     const parts: Record<string, string> = Object.fromEntries(entries);
     return { cause, parts };
   },
 );
+
+/** Each row of its table, in the same form. */
+const ROWS = [...DIFFERENCES.matchAll(/^\| <a .+? \| `(.+?)` \| `(.+?)`<br>`(.+?)` \|/gm)].map(
+  ([, cause = "", old = "", now = ""]) => {
+    const parts: Record<string, string> = { old, new: now };
+    return { cause, parts };
+  },
+);
+
+const CAUSES = [...PLAYGROUNDS, ...ROWS];
+
+test("at least ten causes have a playground", () => {
+  expect(PLAYGROUNDS.length).toBeGreaterThanOrEqual(10);
+});
 
 test("each cause is explained once", () => {
   const [, words = ""] = /export type Cause =([^;]+);/.exec(read("js/generated/types.ts")) ?? [];

@@ -836,7 +836,7 @@ const EXAMPLES = ["README.md", "docs/javascript.md", "docs/providers.md"].flatMa
   return [...text.matchAll(/```js\n([\s\S]*?)```/g)].map(([, code = ""], at) => ({ file, at, code }));
 });
 
-test("the documentation has its examples", () => expect(EXAMPLES).toHaveLength(9));
+test("the documentation has its examples", () => expect(EXAMPLES).toHaveLength(8));
 
 test.each(EXAMPLES)("example $at of $file runs unchanged", ({ file, at, code }) => {
   const script = join(archive.folder, "node_modules", `${file.replace("/", "-")}-${at}.mjs`);
