@@ -124,7 +124,7 @@ const REPLACE = { verdict: { action: "replace" } };
 const YAML = { old: given("old.yaml"), new: given("new.yaml"), rules: given("rules.yaml") };
 const REMOVED_KEY = `old='{"a":1,"b":2}' new='{"a":1}'`;
 
-describe.each(["e588486", "2a6c3e32", "579668c5", "146220ea", "da116776", "566f581c"])(
+describe.each(["e588486", "2a6c3e32", "579668c5", "146220ea", "da116776", "566f581c", "ffa9c940"])(
   "release %s",
   (release) => {
     const saved = (name: string) => slotted({ report: fixture(`${release}/${name}-report.json`) });
@@ -146,8 +146,13 @@ describe.each(["e588486", "2a6c3e32", "579668c5", "146220ea", "da116776", "566f5
   },
 );
 
-test.each(["modules", "cdk"])("release 579668c5, element: saved %s report", async (name) => {
-  const report = fixture(`579668c5/${name}-report.json`);
+test.each([
+  ...["modules", "cdk"].map((name) => `579668c5/${name}`),
+  ...["list", "live", "statement", "tables", "unprotect", "component", "upload", "sst"].map(
+    (name) => `ffa9c940/${name}`,
+  ),
+])("element: the saved report %s", async (name) => {
+  const report = fixture(`${name}-report.json`);
   expect(await hostVerdict({ body: slotted({ report }) })).toMatchObject({
     format: JSON.parse(report).format,
   });
