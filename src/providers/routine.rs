@@ -35,6 +35,14 @@ pub struct RoutineType {
     shared_by: Vec<String>,
     /// For an uploaded object, the attribute that has the hash of its content.
     pub upload_key: Option<String>,
+    /// That a new revision only updates the resources that use it. This relaxes a gate: `cdk diff` may omit those resources.
+    replaces_no_dependents: Option<SourcedClaim>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct SourcedClaim {
+    source: String,
 }
 
 impl RoutineType {
@@ -45,6 +53,10 @@ impl RoutineType {
 
     pub fn is_version(name: &str) -> bool {
         RoutineType::of(name).is_some_and(|routine| routine.is_version)
+    }
+
+    pub fn replaces_no_dependents(&self) -> bool {
+        self.replaces_no_dependents.as_ref().is_some_and(|claim| !claim.source.is_empty())
     }
 
     /// Whether an object with another value for this attribute is no revision.
@@ -79,6 +91,17 @@ pub fn set_attribute<'d>(resource: Cursor<'d>, name: &str) -> Option<Cursor<'d>>
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_a_sourced_claim_rules_out_replaced_dependents() {
+        let holds = |claim: &str| {
+            let entry = format!(r#"{{"types": ["AWS::Batch::JobDefinition"], "series": []{claim}}}"#);
+            serde_json::from_str::<RoutineType>(&entry).unwrap().replaces_no_dependents()
+        };
+        assert!(!holds(""));
+        assert!(!holds(r#", "replacesNoDependents": {"source": ""}"#));
+        assert!(holds(r#", "replacesNoDependents": {"source": "https://example.com"}"#));
+    }
 
     #[test]
     fn a_type_is_found_in_each_spelling() {

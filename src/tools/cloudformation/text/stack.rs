@@ -42,9 +42,9 @@ pub struct TextGaps {
 impl TextGaps {
     fn record(&mut self, resource: &Transition, facts: Option<&FactLookup>) {
         if resource.action == Action::Replace {
-            // Replacing a revision replaces no dependents.
-            let is_revision = RoutineType::of(&resource.latest().r#type).is_some();
-            self.has_replacement |= !resource.is_accounted_for && !is_revision;
+            let replaces_no_dependents =
+                RoutineType::of(&resource.latest().r#type).is_some_and(RoutineType::replaces_no_dependents);
+            self.has_replacement |= !resource.is_accounted_for && !replaces_no_dependents;
         } else if resource.action == Action::Update {
             let mut properties = resource.changed.keys().filter(|name| !is_attribute(name));
             self.has_unchecked_update |= facts.is_none() && properties.clone().next().is_some();
