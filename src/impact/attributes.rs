@@ -6,11 +6,13 @@ use super::spelling::{is_same_name, name_hash};
 use crate::model::{OmittedMembers, ResourceChange, is_marker};
 use crate::plan::ResourceValues;
 use crate::providers::quirks::TOOLS;
+use crate::syntax::cursor::Cursor;
 use json_diff::diff::Side;
 use json_diff::json::{self, Document, Limits, Member, NodeId, NodeKind};
 use json_diff::kinds::ValueType;
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
+use serde_json::Value;
 
 /// A scalar as unquoted text, so that `"7"` equals `7`.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -115,6 +117,21 @@ impl<'p> ResourceSettings<'p> {
         let first = self.resource_type.path_of(name).split('.').next().unwrap_or(name);
         let paths = self.change.changed_paths.as_deref().unwrap_or_default();
         !paths.is_empty() && !paths.iter().any(|path| is_same_name(&path.first_name(), first))
+    }
+
+    /// Whether a top-level attribute is added, or anything in it changes, even a value that the input does not print.
+    pub fn is_edited(&self, name: &str) -> bool {
+        let mut unprinted = self.change.hidden_changes.iter().map(|(path, _)| path.first_name());
+        if unprinted.any(|attribute| is_same_name(&attribute, name)) {
+            return true;
+        }
+
+        let Some(values) = &self.values else { return false };
+        let [old, new] = [&values.documents.old, &values.documents.new].map(|document| {
+            let (_, value) = Cursor::root(document).members().find(|(key, _)| is_same_name(key, name))?;
+            serde_json::from_str::<Value>(value.json()).ok().filter(|value| !value.is_null())
+        });
+        new.is_some() && old != new
     }
 
     /// A setting that only one side has is added or removed. One that neither has may be hidden.

@@ -230,7 +230,7 @@ mod tests {
             let updated = category.updates.iter().map(|update| &update.of);
             let deleted = category.deletions.iter().map(|deletion| &deletion.of);
             for name in updated.chain(deleted).flat_map(|list| list.split(' ')) {
-                let tool = if name.starts_with("AWS:") { "cloudformation" } else { "terraform" };
+                let tool = if name.starts_with("AWS:") { "cloudformation" } else { tool_by_spelling(name) };
                 let found = ResourceType::new(tool, name);
                 assert!(found.is_known() || found.is_in(&TYPES.opaque), "{name}");
             }

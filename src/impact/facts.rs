@@ -184,18 +184,21 @@ pub struct LossyUpdate {
     pub unless: Option<String>,
     pub holds_data: Option<HoldsData>,
     pub lost: Option<String>,
+    pub note: Option<String>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum LossTrigger {
     Changed,
+    Edited,
     Shortened,
     Removed,
     RemovedUnlessRenamed,
     Added,
     Disabled,
     DropStatement,
+    ImageExpiry,
 }
 
 #[derive(Deserialize)]

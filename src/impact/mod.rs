@@ -7,6 +7,7 @@ mod catalog;
 mod caveat;
 mod ddl;
 mod deletion;
+mod expiry;
 mod facts;
 mod fate;
 mod migration;
@@ -36,7 +37,11 @@ const SNAPSHOT_NOTE: &str = "A final snapshot is taken";
 pub fn assess(plan: &ReviewedPlan, id: ChangeId) -> Option<(Impact, Option<Stake>)> {
     let change = plan.change(id).filter(|change| change.section != Section::Output)?;
     let action = plan.happens(id);
-    let found = assess_action(plan, id, action);
+    let mut found = assess_action(plan, id, action);
+    if let Some(stake) = expiry::policy_stake(plan, id, action) {
+        let impact = found.map(|(impact, _)| impact).unwrap_or_default();
+        found = Some((Impact { data_loss: data_loss(&stake), ..impact }, Some(stake)));
+    }
     if change.is_type_inferred {
         return found.map(with_uncertain_type);
     }

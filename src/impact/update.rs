@@ -1,8 +1,8 @@
 //! Detects in-place updates that delete data, such as a shorter retention period or a removed inline child.
 
 use super::attributes::{ResourceSettings, Setting};
-use super::ddl;
 use super::facts::{Category, LossTrigger, LossyUpdate};
+use super::{ddl, expiry};
 use crate::schema::{Ending, HoldsData, Stake};
 use json_diff::sort::Order;
 
@@ -15,6 +15,10 @@ pub fn update_stake(
     update: &'static LossyUpdate,
     settings: &ResourceSettings,
 ) -> Option<Stake> {
+    if update.when == LossTrigger::Edited {
+        return settings.is_edited(&update.property).then(|| stake_of(category, update));
+    }
+
     let (mut old, mut new) = (settings.prior(&update.property), settings.planned(&update.property));
     old.order();
     new.order();
@@ -45,7 +49,7 @@ pub fn update_stake(
         LossTrigger::Removed | LossTrigger::RemovedUnlessRenamed if old.is_empty() => false,
         LossTrigger::Added | LossTrigger::DropStatement if new.is_empty() => false,
         _ if is_hidden => true,
-        LossTrigger::Changed => true,
+        LossTrigger::Changed | LossTrigger::Edited => true,
         LossTrigger::Shortened => is_shortened(update, settings, &old, &new),
         LossTrigger::RemovedUnlessRenamed if old.len() == new.len() => false,
         LossTrigger::Removed | LossTrigger::RemovedUnlessRenamed => {
@@ -53,6 +57,7 @@ pub fn update_stake(
         }
         LossTrigger::Added => added.any(|value| is_on(value) == Some(true)),
         LossTrigger::DropStatement => added.filter_map(Setting::visible).any(ddl::deletes_data),
+        LossTrigger::ImageExpiry => expiry::expires_more(&old, &new),
     };
 
     let falls_back_to_hidden = new.is_empty()
@@ -65,12 +70,19 @@ pub fn update_stake(
         None
     };
 
-    is_loss.then(|| Stake {
+    is_loss.then(|| {
+        let stake = stake_of(category, update);
+        Stake { note: note.map(str::to_owned).or(stake.note), ..stake }
+    })
+}
+
+pub fn stake_of(category: &'static Category, update: &'static LossyUpdate) -> Stake {
+    Stake {
         holds_data: update.holds_data.unwrap_or(category.holds_data),
         lost: update.lost.as_ref().unwrap_or(&category.lost),
-        note: note.map(str::to_owned),
+        note: update.note.clone(),
         ..category.stake(Ending::Deleted)
-    })
+    }
 }
 
 fn is_on(value: &Setting) -> Option<bool> {

@@ -31,10 +31,11 @@ const ATTACHED_WORDS: [&str; 13] = [
 const STANDALONE_POLICIES: [&str; 2] = ["iampolicy", "managedpolicy"];
 
 /// A word in a part's type, and an attribute that names its parent although the type does not mention it.
-const OTHER_PARENTS: [[&str; 2]; 8] = [
+const OTHER_PARENTS: [[&str; 2]; 9] = [
     ["assignment", SCOPE],
     ["firewall", "network"],
     ["iampolicy", "role"],
+    ["lifecyclepolicy", "repository"],
     ["lock", SCOPE],
     ["managedpolicy", "group"],
     ["managedpolicy", "role"],
