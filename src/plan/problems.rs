@@ -6,9 +6,10 @@ use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, SegmentSta
 use crate::plan::id::{ChangeId, with_ids};
 use crate::report::RuleUsage;
 use crate::schema::{Action, Diagnostic, Input, Resource, Severity, Stack};
-use crate::secrets::redacted_problems;
+use crate::secrets::{TableRedactor, redacted_problems};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::sort::Gather;
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 impl ReviewedPlan {
@@ -20,7 +21,14 @@ impl ReviewedPlan {
                 .iter()
                 .chain(&self.problems)
                 .all(|problem| problem.code.severity() != Severity::Error);
-        stacks.iter().map(|stack| Stack { complete: stack.complete && is_read, ..stack.clone() }).collect()
+
+        let redactor = LazyCell::new(|| TableRedactor::new(&self.inputs.plan, self.secret_texts()));
+        let reported = |stack: &Stack| Stack {
+            complete: stack.complete && is_read,
+            access_tables: stack.access_tables.iter().map(|table| redactor.redacted(table)).collect(),
+            ..stack.clone()
+        };
+        stacks.iter().map(reported).collect()
     }
 
     /// Checks the rules, which all `plans` share, against their resources.

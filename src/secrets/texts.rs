@@ -241,6 +241,16 @@ impl SecretTexts {
         }
     }
 
+    /// The same secrets, for a search in text from which all whitespace was removed.
+    pub(super) fn without_whitespace(&self) -> SecretTexts {
+        let mut compact = SecretTexts::default();
+        for (text, spelling) in &self.texts {
+            let text: String = String::from_utf8_lossy(text).split_whitespace().collect();
+            compact.insert(text.as_bytes(), *spelling);
+        }
+        compact
+    }
+
     /// Whether a text is a secret that may be too short for `hidden`.
     pub fn has(&self, text: &str) -> bool {
         self.texts.contains_key(text.as_bytes())

@@ -28,7 +28,17 @@ pub fn redacted_problems(plan: &Plan, declared: &SecretTexts) -> Vec<Problem> {
     problems
 }
 
-fn masked_values(plan: &Plan, mut secrets: SecretTexts) -> SecretTexts {
+/// The notes of a cause have the values of an edited declaration.
+fn may_quote_values(problem: &Problem) -> bool {
+    match problem.code {
+        Code::PlanIncomplete | Code::PlanWarning => true,
+        Code::PredictionCause => !problem.notes.is_empty(),
+        _ => false,
+    }
+}
+
+/// Adds every value that the diff masks to `secrets`, however common it is as a word.
+pub(super) fn masked_values(plan: &Plan, mut secrets: SecretTexts) -> SecretTexts {
     for change in &plan.changes {
         let ChangeValues::Pair(sides) = &change.values else { continue };
         for span in [sides.old, sides.new].into_iter().flatten() {

@@ -14,7 +14,7 @@ const ROW_KINDS = [
   "heading",
   "impact note",
   "diff",
-  "access table",
+  "access table row",
   "note",
   "suggestion",
   "graph",
@@ -27,8 +27,8 @@ export interface MarkdownBlock {
   /** Printed before and after the rows, unless none fits. */
   open?: string;
   close?: string;
-  /** The same rows without the context of list elements, and the number of lines that this omits. */
-  brief?: { rows: readonly string[]; omitted: number };
+  /** The same block without padding or the context of list elements, and the number of context lines that this omits. */
+  brief?: Pick<MarkdownBlock, "rows" | "open" | "close"> & { omitted: number };
   /** For each row that has the values of resources, the same without them. */
   outlines?: readonly (RowOutline | undefined)[];
   /** Whether the block shows a risk to data or security. */
@@ -63,7 +63,7 @@ export function fitBlocks(header: string, all: readonly MarkdownBlock[], limit: 
   const whole = header + all.map((block) => blockText(block, block.rows)).join("");
   if (whole.length <= limit) return whole;
 
-  const blocks = all.map((block) => (block.brief ? { ...block, rows: block.brief.rows } : block));
+  const blocks = all.map((block) => (block.brief ? { ...block, ...block.brief } : block));
   const room = limit - header.length - omissionNote(blocks, new Map()).length - VALUES_NOTE_LENGTH;
   if (room < 0)
     return [`${header}\n_Truncated._\n`, "_Truncated._"].find(({ length }) => length <= limit) ?? "";

@@ -7,10 +7,11 @@ import { code, joinRich, plainText } from "../../view/rich-text.js";
 import type { AttributeView, ChangeView, RichText, SectionView } from "../../view/types.js";
 import { causeBlocks } from "./cause.js";
 import { attributesDiff, type DiffHunk, diffBlock } from "./diff.js";
-import { codeRows, inline, listItem } from "./escape.js";
+import { inline, listItem } from "./escape.js";
 import { cascadeHunks, commentLines, hunkOf, hunkTitle, keyLineHunks, similarHunks } from "./hunks.js";
 import { type MarkdownBlock, paragraph } from "./layout.js";
 import { changesOf } from "./omissions.js";
+import { tableBlock } from "./tables.js";
 
 /** A heading and its content. */
 export interface CommentPart {
@@ -63,11 +64,8 @@ export function sectionParts(section: SectionView, place: RichText): CommentPart
 function tablePart(tables: SectionView["tables"], heading: string): CommentPart {
   if (tables.length === 0) return { blocks: [], resources: [] };
 
-  const { open, rows, close } = codeRows(tables, "text");
-  return {
-    blocks: [{ kind: "access table", open: `${heading}\n\n${open}`, rows, close: `${close}\n` }],
-    resources: [],
-  };
+  const parent = paragraph("heading", heading);
+  return { blocks: [parent, ...tables.map((lines) => tableBlock(lines, parent))], resources: [] };
 }
 
 /** Plain removals share one heading. */

@@ -49,12 +49,16 @@ impl<'t> DiffLine<'t> {
             _ if text.starts_with("There were no differences") => DiffLine::NoDifferences,
             _ if text.starts_with("Omitted ") && text.contains(" mangled ") => DiffLine::Omitted,
             _ if text.starts_with("Hold on while we create a read-only change set") => DiffLine::Progress,
-            _ if text.starts_with(['┌', '├', '└', '│']) && text.ends_with(['┐', '┤', '┘', '│']) => {
-                DiffLine::Table(text)
-            }
+            _ if is_table_line(text) => DiffLine::Table(text),
             _ => return stack_name(text).map(DiffLine::Stack).or_else(|| closing(text)),
         })
     }
+}
+
+/// The start of a top border counts too, so that a table that a terminal has broken is noticed.
+fn is_table_line(text: &str) -> bool {
+    text.starts_with("┌───┬")
+        || (text.starts_with(['┌', '├', '└', '│']) && text.ends_with(['┐', '┤', '┘', '│']))
 }
 
 /// `Stack Prod/Shop (Prod-Shop) (aws://123456789012/eu-west-1)`, but not `Stack trace:`.

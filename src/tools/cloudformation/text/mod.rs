@@ -74,7 +74,7 @@ pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
 fn keep_tables(plan: &mut TextPlan, tables: &[PrintedTable]) {
     let mut first_gap = None;
     for table in tables {
-        let kept = table.stack.zip(table.masked());
+        let kept = table.stack.zip(table.text());
         if kept.is_none() || !table.is_whole() {
             first_gap = first_gap.or(Some(table.span));
         }

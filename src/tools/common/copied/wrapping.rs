@@ -102,7 +102,9 @@ fn starts_with_marker(line: &str) -> bool {
 }
 
 fn starts_line(line: &str) -> bool {
-    line.trim_ascii().is_empty() || is_indented(line)
+    let text = line.trim_ascii();
+    let is_in_box = text.starts_with(['┌', '├', '└', '│']);
+    text.is_empty() || is_in_box || is_indented(line)
 }
 
 /// In a log, a string that spans lines of a heredoc has a prefix on each.
