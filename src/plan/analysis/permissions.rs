@@ -5,13 +5,14 @@ use crate::providers::quirks::{fold_name, matches_glob};
 use crate::syntax::cursor::Cursor;
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
 use json_diff::sort::Order;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::net::IpAddr;
 
 /// The flag that gives a container all rights on its host.
 pub const PRIVILEGED: &str = "privileged";
 
-pub const NOT_ACTION: &str = "NotAction";
+/// The members that list what a statement does not apply to.
+pub const EXCEPTION_KEYS: [&str; 2] = ["NotAction", "NotResource"];
 
 /// The maximum number of grants for a change.
 const MAX_GRANTS: usize = 20;
@@ -33,8 +34,8 @@ pub struct Permissions {
     unconditional: usize,
     /// The number of statements that apply to every resource.
     unscoped: usize,
-    /// For each allowing statement with `NotAction`, the only actions that it does not allow.
-    exceptions: Vec<BTreeSet<String>>,
+    /// What allowing statements except.
+    exceptions: Vec<Exceptions>,
     /// The conditions of identity policies, by lowercase key. A wildcard there grants nothing that the statement alone would not.
     conditions: BTreeMap<String, ConditionTests>,
 }
@@ -83,14 +84,17 @@ impl Permissions {
                         self.read_condition(Cursor::at(&document, condition));
                     }
 
-                    self.exceptions.extend(excepted_actions(&document, node));
+                    let statement = Cursor::at(&document, node);
+                    self.exceptions.extend(
+                        EXCEPTION_KEYS.into_iter().filter_map(|key| Exceptions::listed(statement, key)),
+                    );
 
                     let members = document.members(node).filter(|each| {
                         let is_usual_wildcard =
                             is_word(each.value, "*") && narrows_traffic(&fold_name(&document.str(each.key)));
                         !is_usual_wildcard
                             && Some(each.value) != condition
-                            && !document.is(each.key, NOT_ACTION)
+                            && !EXCEPTION_KEYS.iter().any(|key| document.is(each.key, key))
                     });
                     pending.extend(members.map(|each| (each.value, is_word(each.key, "resource"))));
                 }
@@ -139,8 +143,7 @@ impl Permissions {
         let has_new_statement = self.conditional + self.unconditional > old.conditional + old.unconditional;
         let loses_condition = self.conditional < old.conditional && self.unconditional > old.unconditional;
         let loses_scope = self.unscoped > old.unscoped && !has_new_statement;
-        let allows_more =
-            |after: &BTreeSet<String>| !old.exceptions.iter().any(|before| before.is_subset(after));
+        let allows_more = |after: &Exceptions| !old.exceptions.iter().any(|before| after.include(before));
         self.denials < old.denials
             || loses_condition
             || loses_scope
@@ -163,10 +166,36 @@ impl Permissions {
     }
 }
 
-/// The members of a statement's `NotAction`, if it has one.
-pub fn excepted_actions(document: &Document, statement: NodeId) -> Option<BTreeSet<String>> {
-    let actions = Cursor::at(document, statement).get(NOT_ACTION)?;
-    Some(actions.elements().chain([actions]).filter_map(Cursor::text).collect())
+/// The only actions, or the only resources, to which a statement does not apply.
+pub struct Exceptions {
+    /// One of [`EXCEPTION_KEYS`].
+    pub key: &'static str,
+    patterns: Vec<String>,
+}
+
+impl Exceptions {
+    fn listed(statement: Cursor, key: &'static str) -> Option<Exceptions> {
+        Some(Exceptions { key, patterns: texts_in(statement.get(key)?) })
+    }
+
+    /// Also reads `"Resource": "*"` as an empty `NotResource`, and likewise for actions.
+    pub fn of(statement: Cursor, key: &'static str) -> Option<Exceptions> {
+        Exceptions::listed(statement, key).or_else(|| {
+            let included = texts_in(statement.get(key.strip_prefix("Not")?)?);
+            included.iter().any(|pattern| pattern == "*").then(|| Exceptions { key, patterns: Vec::new() })
+        })
+    }
+
+    /// Whether these except all that `other` does.
+    pub fn include(&self, other: &Exceptions) -> bool {
+        let is_excepted = |item: &String| self.patterns.iter().any(|pattern| matches_glob(pattern, item));
+        self.key == other.key && other.patterns.iter().all(is_excepted)
+    }
+}
+
+/// A string is a list of one.
+fn texts_in(list: Cursor) -> Vec<String> {
+    list.elements().chain([list]).filter_map(Cursor::text).collect()
 }
 
 fn is_broad(text: &str) -> bool {

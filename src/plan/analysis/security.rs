@@ -3,7 +3,7 @@
 //! It reads values before redaction, except those that the input or a rule hides, and names only the grants that a report displays.
 
 use super::permissions::{
-    NOT_ACTION, PRIVILEGED, Permissions, is_deny_rule, is_open_range, narrows_traffic,
+    EXCEPTION_KEYS, PRIVILEGED, Permissions, is_deny_rule, is_open_range, narrows_traffic,
     starts_with_short_prefix,
 };
 use super::public_grants::{may_have_public_grant, new_public_grants};
@@ -195,6 +195,11 @@ impl SecuritySetting<'_> {
         self.path.0.iter().any(|step| matches!(step, Step::Key(name) if name == key))
     }
 
+    /// The `NotAction` or `NotResource` that it is in.
+    fn exception_key(&self) -> Option<&'static str> {
+        EXCEPTION_KEYS.into_iter().find(|key| self.is_inside(key))
+    }
+
     fn weakens_when_off(&self) -> bool {
         self.role == if is_negated(&self.name) { SettingRole::Exposure } else { SettingRole::Safeguard }
     }
@@ -311,7 +316,7 @@ impl SecurityFinder<'_> {
 
     /// The broad grants that a value gains.
     fn new_grants(&self, setting: &SecuritySetting, change: &SettingChange) -> Vec<String> {
-        if change.new.is_in_deny_rule || setting.is_inside(NOT_ACTION) {
+        if change.new.is_in_deny_rule || setting.exception_key().is_some() {
             return Vec::new();
         }
 
@@ -347,8 +352,8 @@ impl SecurityFinder<'_> {
     /// Whether a change lifts a restriction, turns off a safeguard or exposes something. Hidden values never do.
     fn weakens(&self, setting: &SecuritySetting, change: &SettingChange) -> bool {
         let (Some(old), Some(new)) = (&change.old.json, &change.new.json) else { return false };
-        if setting.is_inside(NOT_ACTION) {
-            return setting.is_sensitive && self.excepts_wrongly(change);
+        if let Some(key) = setting.exception_key() {
+            return setting.is_sensitive && self.excepts_wrongly(key, change);
         }
         if setting.is_sensitive && change.after.lifts_restriction(&change.before) {
             return true;
@@ -370,13 +375,13 @@ impl SecurityFinder<'_> {
         }
     }
 
-    /// Whether an Allow excepts fewer actions than before, or a Deny more.
-    fn excepts_wrongly(&self, SettingChange { old, new, .. }: &SettingChange) -> bool {
-        match (&old.excepted_actions, &new.excepted_actions) {
+    /// Whether an Allow excepts fewer actions or resources than before, or a Deny more.
+    fn excepts_wrongly(&self, key: &str, SettingChange { old, new, .. }: &SettingChange) -> bool {
+        match (old.excepted(key), new.excepted(key)) {
             (_, None) => old.is_in_deny_rule,
             (None, Some(_)) => !new.is_in_deny_rule || self.action != Action::Create,
-            (Some(before), Some(after)) if new.is_in_deny_rule => !after.is_subset(before),
-            (Some(before), Some(after)) => !before.is_subset(after),
+            (Some(before), Some(after)) if new.is_in_deny_rule => !before.include(after),
+            (Some(before), Some(after)) => !after.include(before),
         }
     }
 

@@ -1,12 +1,12 @@
 //! One side of a security setting, with what the values around it say about it.
 
-use super::permissions::{excepted_actions, identity_condition, is_deny_rule};
+use super::permissions::{EXCEPTION_KEYS, Exceptions, identity_condition, is_deny_rule};
 use crate::diff::decide::SiteContext;
 use crate::report::ReviewedResource;
 use crate::schema::ShownValue;
 use crate::secrets::shown_values;
+use crate::syntax::cursor::Cursor;
 use json_diff::json::{Document, NodeId};
-use std::collections::BTreeSet;
 
 /// The old or the new value of a setting.
 pub struct SettingSide {
@@ -17,8 +17,8 @@ pub struct SettingSide {
     pub is_in_deny_rule: bool,
     /// The JSON of the statement around it, if that belongs to an identity policy and has a condition.
     pub conditional_statement: Option<String>,
-    /// The `NotAction` of the statement around it.
-    pub excepted_actions: Option<BTreeSet<String>>,
+    /// What the statement around it excepts.
+    pub exceptions: Vec<Exceptions>,
 }
 
 impl SettingSide {
@@ -28,19 +28,23 @@ impl SettingSide {
             shown: String::new(),
             is_in_deny_rule: false,
             conditional_statement: None,
-            excepted_actions: None,
+            exceptions: Vec::new(),
         }
     }
 
     /// Records what a value around the setting says about it.
     pub fn add_enclosing(&mut self, document: &Document, outer: NodeId) {
         self.is_in_deny_rule |= is_deny_rule(document, outer);
-        if let Some(actions) = excepted_actions(document, outer) {
-            self.excepted_actions = Some(actions);
-        }
+        let statement = Cursor::at(document, outer);
+        self.exceptions.extend(EXCEPTION_KEYS.into_iter().filter_map(|key| Exceptions::of(statement, key)));
         if identity_condition(document, outer).is_some() {
             self.conditional_statement = Some(document.raw(outer).to_owned());
         }
+    }
+
+    /// The `NotAction` or the `NotResource` of the statement around it.
+    pub fn excepted(&self, key: &str) -> Option<&Exceptions> {
+        self.exceptions.iter().find(|exceptions| exceptions.key == key)
     }
 
     pub fn both(reviewed: &ReviewedResource, context: &SiteContext) -> [SettingSide; 2] {
