@@ -97,7 +97,7 @@ export const SHAPES = {
   Stack: { name: "string", displayName: "string | undefined", tool: "Tool", version: "string | null", complete: "boolean", omitsUnchanged: "boolean", inTruncatedLog: "boolean | undefined", importNames: "Array<ImportName> | undefined", exportsInUse: "Array<ExportInUse> | undefined", removedProtections: "Array<RemovedProtection> | undefined", accessTables: "Array<string> | undefined" },
   Stake: { kind: "string", holdsData: "HoldsData", lost: "string", ending: "Ending", days: "number | null", note: "string | null", snapshot: "string | null", safeOrder: "Array<string>", caveat: "StakeCaveat | undefined" },
   StakeCaveat: "enum",
-  StatementChange: { policy: "string", isAdded: "boolean", members: "Array<ContextValue>" },
+  StatementChange: { policy: "string", isAdded: "boolean", members: "Array<ContextValue>", isRegrouped: "boolean | undefined" },
   SuggestedOutcomes: { certain: "Outcome", likely: "Outcome" },
   Suggestion: { grade: "Grade", path: "string", rule: "Array<string>", sameIf: "string | null", inside: "Array<InnerRule>", left: "number", outcome: "Outcome | null" },
   Summary: { resources: "number", happens: "ActionCounts", verdicts: "ActionCounts", spuriousReplaces: "number", spuriousUpdates: "number" },

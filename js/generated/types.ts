@@ -1785,9 +1785,14 @@ export type StatementChange = {
  */
 policy: string, isAdded: boolean, 
 /**
- * The values of a statement. It omits the actions and resources whose grants the other side has too.
+ * The values of a statement. If only its actions or only its resources change, it omits those whose grants the other side has too.
  */
-members: Array<ContextValue>, };
+members: Array<ContextValue>, 
+/**
+ * Marks an entry without members, which says that a policy's statements are only split, merged or reordered. Its other
+ * entries are then whole statements, and change no access.
+ */
+isRegrouped?: boolean, };
 
 /**
  * The outcomes if suggestions are accepted. Without suggestions, they equal the verdict.

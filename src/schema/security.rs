@@ -42,6 +42,11 @@ pub struct StatementChange {
     /// The path of the policy's `Statement`.
     pub policy: String,
     pub is_added: bool,
-    /// The values of a statement. It omits the actions and resources whose grants the other side has too.
+    /// The values of a statement. If only its actions or only its resources change, it omits those whose grants the other side has too.
     pub members: Vec<super::ContextValue>,
+    /// Marks an entry without members, which says that a policy's statements are only split, merged or reordered. Its other
+    /// entries are then whole statements, and change no access.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub is_regrouped: bool,
 }

@@ -38,7 +38,11 @@ export function changesAccess(resource: Resource): boolean {
     (RULE_TYPE.test(type) && path !== "Description" && RULE_MEMBERS.includes(path));
   if (values.length > 0) return values.some(isAccess);
 
-  return rowsOf(resource).some((row) => isAccess(row) && !isCleared(row) && !row.computed);
+  const regrouped = resource.statementChanges.filter(({ isRegrouped }) => isRegrouped);
+  const isRegrouped = ({ path }: DiffRow) => regrouped.some(({ policy }) => covers(policy, path));
+  return rowsOf(resource).some(
+    (row) => isAccess(row) && !isCleared(row) && !row.computed && !isRegrouped(row),
+  );
 }
 
 /** The sentence of a row that adds or removes a whole statement or rule. */
@@ -60,15 +64,25 @@ export function withStatementChanges(
 
   const sentences: AttributeView[] = [];
   let rest = rows;
-  for (const [policy, changes] of groupBy(resource.statementChanges, ({ policy }) => policy)) {
+  for (const [policy, entries] of groupBy(resource.statementChanges, ({ policy }) => policy)) {
+    const changes = entries.filter(({ isRegrouped }) => !isRegrouped);
+    const isEdit = (row: DiffRow) => covers(policy, row.path) && !isCleared(row);
+    if (changes.length < entries.length && rest.some(isEdit)) sentences.push(regroupedRow(policy));
+
     const views = changes.flatMap((change) => statementRow(change, resource, options) ?? []);
-    const isWorded = (row: DiffRow) => covers(policy, row.path) && !isCleared(row) && row.moves === undefined;
-    if (views.length < changes.length || rest.some((row) => isWorded(row) && row.forcesReplace)) continue;
+    const isWorded = (row: DiffRow) => isEdit(row) && row.moves === undefined;
+    const hasAllSentences = views.length > 0 && views.length === changes.length;
+    if (!hasAllSentences || rest.some((row) => isWorded(row) && row.forcesReplace)) continue;
 
     sentences.push(...views);
     rest = rest.filter((row) => !isWorded(row));
   }
   return { sentences, rest };
+}
+
+function regroupedRow(policy: string): AttributeView {
+  const { sentence: _, ...row } = sentenceRow(policy, "~", []);
+  return { ...row, summary: "split, merged or reordered, with the same access" };
 }
 
 function statementRow(

@@ -35,15 +35,34 @@ impl ReviewedPlan {
             return Vec::new();
         }
 
+        let regrouped: Vec<String> = change.regrouped_policies.iter().map(Path::to_string).collect();
+        let mut changes = self.edited_statements(id, &regrouped);
+        changes.extend(regrouped.into_iter().map(|policy| StatementChange {
+            policy,
+            is_added: false,
+            members: Vec::new(),
+            is_regrouped: true,
+        }));
+        changes
+    }
+
+    fn edited_statements(&self, id: ChangeId, regrouped: &[String]) -> Vec<StatementChange> {
         let rows = self.rows(id);
-        let policies: IndexSet<&str> = rows.iter().filter_map(edited_policy).collect();
+        let mut policies: IndexSet<&str> = rows.iter().filter_map(edited_policy).collect();
+        policies.extend(regrouped.iter().map(String::as_str));
         let Some(reviewed) = self.resource(id).filter(|_| !policies.is_empty()) else { return Vec::new() };
 
+        let change = &self.changes()[id];
         let [old_values, new_values] = [false, true].map(|is_new| values_of_side(change, &reviewed, is_new));
         let compare = |policy| {
             let old = statements_of(policy, &old_values, &reviewed.documents.old)?;
             let new = statements_of(policy, &new_values, &reviewed.documents.new)?;
-            Some(changes_of(policy, &old, &new))
+            let is_regrouped = regrouped.iter().any(|other| other == policy);
+            Some(if is_regrouped {
+                whole_statements(policy, &old, &new)
+            } else {
+                changes_of(policy, &old, &new)
+            })
         };
         policies.into_iter().filter_map(compare).flatten().collect()
     }
@@ -90,21 +109,92 @@ fn split_list(json: &str) -> Vec<String> {
     }
 }
 
-/// Returns the removed grants, then the added grants. If statements are only merged or split, returns those statements.
-fn changes_of(policy: &str, old: &[Statement], new: &[Statement]) -> Vec<StatementChange> {
-    let both = |own_part: &dyn Fn(&Statement, &[Statement]) -> Option<Statement>| -> Vec<StatementChange> {
-        let removed =
-            old.iter().filter_map(|each| own_part(each, new)).map(|each| each.into_change(policy, false));
-        let added =
-            new.iter().filter_map(|each| own_part(each, old)).map(|each| each.into_change(policy, true));
-        removed.chain(added).collect()
-    };
+/// Returns the statements that only the old side has, then those of the new side.
+fn whole_statements(policy: &str, old: &[Statement], new: &[Statement]) -> Vec<StatementChange> {
+    unmatched(old, new).iter().map(|each| each.whole.to_change(policy, each.is_added)).collect()
+}
 
-    let changes = both(&Statement::without_grants_of);
-    if !changes.is_empty() {
-        return changes;
+/// Returns the removed grants, then the added grants.
+fn changes_of(policy: &str, old: &[Statement], new: &[Statement]) -> Vec<StatementChange> {
+    let edited = unmatched(old, new);
+
+    let mut shown: Vec<Option<&Statement>> = vec![None; edited.len()];
+    for group in related_groups(&edited) {
+        let can_abridge = can_abridge(&group.iter().map(|index| &edited[*index]).collect::<Vec<_>>());
+        for index in group {
+            shown[index] = match &edited[index].own_part {
+                OwnPart::Nothing if can_abridge => None,
+                OwnPart::Exactly(part) if can_abridge => Some(part),
+                _ => Some(edited[index].whole),
+            };
+        }
     }
-    both(&|each, others| others.iter().all(|other| !each.is_equal_except(other, &[])).then(|| each.clone()))
+    edited
+        .iter()
+        .zip(shown)
+        .filter_map(|(each, shown)| Some(shown?.to_change(policy, each.is_added)))
+        .collect()
+}
+
+fn unmatched<'s>(old: &'s [Statement], new: &'s [Statement]) -> Vec<EditedStatement<'s>> {
+    let mut edited = Vec::new();
+    for (own, others, is_added) in [(old, new, false), (new, old, true)] {
+        let changed = own.iter().filter(|each| others.iter().all(|other| !each.is_equal_except(other, &[])));
+        edited.extend(changed.map(|whole| EditedStatement {
+            whole,
+            is_added,
+            own_part: whole.own_part(others),
+        }));
+    }
+    edited
+}
+
+/// A statement that only one side has.
+struct EditedStatement<'s> {
+    whole: &'s Statement,
+    is_added: bool,
+    own_part: OwnPart,
+}
+
+/// The grants of a statement that the other side lacks.
+enum OwnPart {
+    Nothing,
+    Exactly(Statement),
+    /// They are not all the combinations of some actions and some resources, so no one sentence has just these.
+    Scattered,
+}
+
+/// The indexes of old and new statements that share grants, directly or through others.
+fn related_groups(edited: &[EditedStatement]) -> Vec<Vec<usize>> {
+    let are_related =
+        |a: &EditedStatement, b: &EditedStatement| a.is_added != b.is_added && a.whole.shares_grant(b.whole);
+
+    let mut groups: Vec<Vec<usize>> = Vec::new();
+    for (index, statement) in edited.iter().enumerate() {
+        let has_relative =
+            |group: &mut Vec<usize>| group.iter().any(|member| are_related(statement, &edited[*member]));
+        let merged = groups.extract_if(.., has_relative).flatten().chain([index]).collect();
+        groups.push(merged);
+    }
+    groups
+}
+
+/// Whether related statements can be printed without the grants that both sides have. Either their actions or their resources must stay.
+fn can_abridge(group: &[&EditedStatement]) -> bool {
+    if group.iter().all(|each| matches!(each.own_part, OwnPart::Nothing)) {
+        return true;
+    }
+
+    let stays = |path: &str| {
+        let [old, new] = [false, true].map(|is_added| {
+            let side = group.iter().filter(|each| each.is_added == is_added);
+            side.flat_map(|each| each.whole.set(path)).collect::<BTreeSet<_>>()
+        });
+        old == new
+    };
+    let is_one_sided = group.len() == 1;
+    let is_scattered = group.iter().any(|each| matches!(each.own_part, OwnPart::Scattered));
+    !is_scattered && (is_one_sided || stays(ACTION) || stays(RESOURCE))
 }
 
 impl Statement {
@@ -126,27 +216,37 @@ impl Statement {
     }
 
     fn items(&self, path: &str) -> Vec<Option<&str>> {
-        self.0.get(path).map_or(vec![None], |items| items.iter().map(|item| Some(&*item.written)).collect())
+        if self.0.contains_key(path) { self.set(path).into_iter().map(Some).collect() } else { vec![None] }
     }
 
-    /// The statement without the resources and actions that `others` cover completely. `None` if they cover all of it.
-    fn without_grants_of(&self, others: &[Statement]) -> Option<Statement> {
+    fn shares_grant(&self, other: &Statement) -> bool {
+        let shares_item = |path| self.items(path).into_iter().any(|item| other.lists(path, item));
+        self.is_equal_except(other, &[ACTION, RESOURCE]) && shares_item(ACTION) && shares_item(RESOURCE)
+    }
+
+    /// The statement without the resources and actions that `others` cover completely.
+    fn own_part(&self, others: &[Statement]) -> OwnPart {
         let alike: Vec<&Statement> =
             others.iter().filter(|other| self.is_equal_except(other, &[ACTION, RESOURCE])).collect();
 
         let mut own_actions = BTreeSet::new();
         let mut own_resources = BTreeSet::new();
+        let mut own_grants = 0;
         for action in self.items(ACTION) {
             let with_action: Vec<_> = alike.iter().filter(|other| other.lists(ACTION, action)).collect();
             for resource in self.items(RESOURCE) {
                 if !with_action.iter().any(|other| other.lists(RESOURCE, resource)) {
                     own_actions.insert(action);
                     own_resources.insert(resource);
+                    own_grants += 1;
                 }
             }
         }
-        if own_actions.is_empty() {
-            return None;
+        if own_grants == 0 {
+            return OwnPart::Nothing;
+        }
+        if own_grants < own_actions.len() * own_resources.len() {
+            return OwnPart::Scattered;
         }
 
         let mut reduced = self.clone();
@@ -155,15 +255,20 @@ impl Statement {
                 items.retain(|item| own.contains(&Some(item.written.as_str())));
             }
         }
-        Some(reduced)
+        OwnPart::Exactly(reduced)
     }
 
-    fn into_change(self, policy: &str, is_added: bool) -> StatementChange {
-        let members = self.0.into_iter().map(|(path, items)| {
-            let shown: Vec<String> = items.into_iter().map(|item| item.shown).collect();
+    fn to_change(&self, policy: &str, is_added: bool) -> StatementChange {
+        let members = self.0.iter().map(|(path, items)| {
+            let shown: Vec<&str> = items.iter().map(|item| item.shown.as_str()).collect();
             let text = if shown.len() == 1 { shown.concat() } else { format!("[{}]", shown.join(",")) };
-            ContextValue { path, text }
+            ContextValue { path: path.clone(), text }
         });
-        StatementChange { policy: policy.to_owned(), is_added, members: members.collect() }
+        StatementChange {
+            policy: policy.to_owned(),
+            is_added,
+            members: members.collect(),
+            is_regrouped: false,
+        }
     }
 }

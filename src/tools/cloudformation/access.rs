@@ -42,7 +42,7 @@ pub fn attaching_holders(
         Some(outputs) => outputs.iter().any(|side| side.contains(&is_policy)),
         None => policy.action != Action::Create,
     };
-    if is_unknown {
+    if is_unknown || may_be_attached_by_name(policy, all) {
         return None;
     }
 
@@ -70,4 +70,18 @@ pub fn attaching_holders(
         }
     }
     Some(holders)
+}
+
+/// Anything in the account can attach a policy that has a custom name. Before it exists, only its own stack can.
+fn may_be_attached_by_name(policy: &Transition, all: &[&Transition]) -> bool {
+    let mut names = policy.sides().map(|side| side.properties.get("ManagedPolicyName"));
+    let Some(name) = names.find(|name| !name.is_absent()) else { return false };
+    if policy.action != Action::Create {
+        return true;
+    }
+
+    let Some(name) = name.scalar() else { return true };
+    let names_it = |value: &Expr| value.scalar().is_some_and(|text| text.rsplit('/').next() == Some(name));
+    let mut others = all.iter().filter(|other| other.id != policy.id);
+    others.any(|other| other.latest().properties.contains(&names_it))
 }

@@ -6,7 +6,7 @@ use super::parameters::StackParameters;
 use super::profile::{CONDITIONAL, PROFILE, TYPE_CHANGE};
 use super::transition::{Definition, Transition, Transitions};
 use super::value::{Expr, split_reference};
-use super::{access, constructs, disks, renames, revisions, warnings};
+use super::{access, constructs, disks, regrouping, renames, revisions, warnings};
 use crate::model::{ChangeValues, Dependency, OldObject, Rename, ResourceChange, Section, SideSpans};
 use crate::schema::{Action, Certainty, Event, LinkKind, ReplaceOrder, Stated};
 use crate::tools::common::builder::PlanBuilder;
@@ -36,6 +36,7 @@ impl StackEmitter<'_> {
             change.construct_name = name;
             change.next_version = successors.get(resource.id.as_str()).and_then(|id| index_of(id));
             change.attaching_holders = access::attaching_holders(resource, &all, outputs);
+            change.regrouped_policies = regrouping::regrouped_policies(resource, self.differ);
             change.may_be_exported = revisions::may_be_exported(resource, outputs);
             change.rename = renames.next().flatten().map(|rename| Rename { to: first + rename.to, ..rename });
             if let Some((_, false)) = warnings::cleanup_target(resource, resources) {

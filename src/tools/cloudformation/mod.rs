@@ -29,6 +29,7 @@ mod predictor;
 mod producers;
 mod profile;
 mod record;
+mod regrouping;
 mod renames;
 mod revisions;
 mod schemas;
