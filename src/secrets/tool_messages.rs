@@ -15,9 +15,7 @@ use std::cell::LazyCell;
 pub fn redacted_problems(plan: &Plan, declared: &SecretTexts) -> Vec<Problem> {
     let secrets = LazyCell::new(|| masked_values(plan, declared.clone()));
     let mut problems = plan.problems.clone();
-    for problem in
-        problems.iter_mut().filter(|problem| matches!(problem.code, Code::PlanIncomplete | Code::PlanWarning))
-    {
+    for problem in problems.iter_mut().filter(|problem| may_quote_values(problem)) {
         for text in std::iter::once(&mut problem.message).chain(&mut problem.notes) {
             let hidden = without_url_passwords(&secrets.hidden(text));
             let parts: Vec<_> =

@@ -1,12 +1,17 @@
 //! Traces changed properties to the mappings, conditions and parameters that the update edits.
 
+use super::declarations::DeclarationMasks;
 use super::difference::Chance;
 use super::parameters::StackParameters;
+use super::template::entries;
+use super::text::with_calls;
 use super::transition::{Declaration, Definition, TemplateEdit, Transitions};
 use super::value::Expr;
 use crate::diagnostics::listed;
 use crate::schema::Action;
 use crate::syntax::cursor::Cursor;
+use json_diff::diagnostic::{Code, Problem};
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The key under which a resource's uses of its own condition are recorded.
@@ -15,9 +20,8 @@ pub const OWN_CONDITION: &str = "Condition";
 /// The declarations that both templates have, and that differ.
 pub fn find(templates: [Cursor; 2], parameters: &StackParameters) -> BTreeSet<TemplateEdit> {
     let mut edits = BTreeSet::new();
-    for (kind, section) in [(Declaration::Mapping, "Mappings"), (Declaration::Condition, "Conditions")] {
-        let [old, new] = templates
-            .map(|template| template.get(section).map(|node| Expr::from_json(node, 0)).unwrap_or_default());
+    for kind in [Declaration::Mapping, Declaration::Condition] {
+        let [old, new] = templates.map(|template| as_written(template.get(kind.section())));
         for (name, after) in new.fields() {
             if old.fields().get(name).is_some_and(|before| before != after) {
                 edits.insert((kind, name.clone()));
@@ -32,8 +36,26 @@ pub fn find(templates: [Cursor; 2], parameters: &StackParameters) -> BTreeSet<Te
     edits
 }
 
-/// Returns a sentence for each edit that a changed property or a changed condition uses.
-pub fn causes(resources: &Transitions) -> Vec<String> {
+/// Returns a note for each edit that a changed property or a changed condition uses.
+pub fn causes(templates: [Cursor; 2], parameters: &StackParameters, resources: &Transitions) -> Vec<Problem> {
+    let masks = LazyCell::new(|| masks(templates, parameters));
+    let note = |(edit, users): (&TemplateEdit, BTreeSet<String>)| {
+        let (kind, name) = edit;
+        let sides =
+            templates.map(|template| as_written(template.get(kind.section()).and_then(|all| all.get(name))));
+        let is_redeclared = sides[0] != sides[1];
+
+        let change = if is_redeclared { "changed" } else { "has another value" };
+        let users = listed(users.iter().map(String::as_str), ", ");
+        let message = format!("{} `{name}` {change}, and is used by {users}", kind.noun());
+        let notes = if is_redeclared { masks.describe(edit, sides.each_ref()) } else { Vec::new() };
+        Problem { notes, ..Problem::new(Code::PredictionCause, message, None) }
+    };
+    changed_users(resources).into_iter().map(note).collect()
+}
+
+/// The changed properties and resources that use each edit.
+fn changed_users<'t>(resources: &'t Transitions) -> BTreeMap<&'t TemplateEdit, BTreeSet<String>> {
     let mut users = BTreeMap::<&TemplateEdit, BTreeSet<String>>::new();
     for resource in &resources.all {
         let has_other_condition = |side: &Definition| side.condition != resource.latest().condition;
@@ -47,14 +69,29 @@ pub fn causes(resources: &Transitions) -> Vec<String> {
             }
         }
     }
+    users
+}
 
-    let sentence = |((kind, name), users): (&TemplateEdit, BTreeSet<String>)| {
-        let subject = match kind {
-            Declaration::Mapping => format!("mapping `{name}` changed"),
-            Declaration::Condition => format!("condition `{name}` changed"),
-            Declaration::Parameter => format!("parameter `{name}` has another value or declaration"),
-        };
-        format!("{subject}, and is used by {}", listed(users.iter().map(String::as_str), ", "))
-    };
-    users.into_iter().map(sentence).collect()
+/// Reads every use of a declaration in both templates, also those that a condition turns off.
+fn masks(templates: [Cursor; 2], parameters: &StackParameters) -> DeclarationMasks {
+    let mut masks = DeclarationMasks::default();
+    masks.no_echo.clone_from(&parameters.no_echo);
+
+    for template in templates {
+        for (_, resource) in entries(template, "Resources") {
+            let r#type = resource.text_of("Type").unwrap_or_default();
+            for part in ["Properties", "Metadata"] {
+                masks.add_uses(&r#type, &with_calls(&as_written(resource.get(part))));
+            }
+        }
+
+        let mut outputs =
+            entries(template, "Outputs").map(|(name, output)| (name, as_written(output.get("Value"))));
+        masks.add_uses("", &with_calls(&Expr::map(&mut outputs)));
+    }
+    masks
+}
+
+fn as_written(node: Option<Cursor>) -> Expr {
+    node.map(|node| Expr::from_json(node, 0)).unwrap_or_default()
 }

@@ -84,9 +84,9 @@ impl TypeBehavior {
         self.0.get("rootDevices").items()
     }
 
-    /// Whether this is a custom resource whose handler is known to keep the physical ID for some changes.
-    pub fn has_known_handler(self) -> bool {
-        ["updatesInPlace", "updatesAssetsIn"].iter().any(|list| !self.0.get(list).is_absent())
+    /// The dotted path of the resource attribute without which no conditional property causes a replacement.
+    pub fn replacement_flag(self) -> Option<&'static str> {
+        self.0.get("replacementFlag").scalar()
     }
 
     pub fn updates_in_place(self, property: &str) -> bool {

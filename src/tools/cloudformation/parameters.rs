@@ -214,7 +214,7 @@ fn declarations(template: Cursor) -> Expr {
     template.get("Parameters").map(|node| Expr::from_json(node, 0)).unwrap_or_default()
 }
 
-fn is_no_echo(declaration: &Expr) -> bool {
+pub fn is_no_echo(declaration: &Expr) -> bool {
     declaration.get("NoEcho").scalar().is_some_and(|flag| !flag.eq_ignore_ascii_case("false"))
 }
 

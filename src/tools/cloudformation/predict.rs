@@ -3,6 +3,7 @@
 use super::conditions::toggle;
 use super::difference::{Chance, Differ, is_identifier};
 use super::facts::TypeBehavior;
+use super::in_place::{declines_replacement, repeats_physical_id};
 use super::profile::{REMOVED, TYPE_CHANGE};
 use super::schemas::{SchemaTable, TypeSchema};
 use super::transition::{CONDITION, DELETION_POLICY, Definition, REPLACE_POLICY, Transition, Transitions};
@@ -78,14 +79,21 @@ fn modify(result: &mut Transition, [old, new]: [&Definition; 2], schemas: &Schem
             updated = updated.max(chance);
         }
     }
+    if updated == Chance::Maybe && adds_or_removes_value(&old.properties, &new.properties) {
+        updated = Chance::Yes;
+    }
 
     let mut replaced = Chance::No;
     if old.r#type != new.r#type {
         replaced = Chance::Yes;
         result.reason = Some(TYPE_CHANGE);
-    } else if !result.changed.is_empty() {
+    } else if !result.changed.is_empty() && !repeats_physical_id([old, new], differ) {
+        let mut schema = schemas.get(&new.r#type);
+        if declines_replacement([old, new]) {
+            schema = schema.map(|schema| TypeSchema { conditional: "", ..schema });
+        }
         (replaced, result.forced_by) =
-            replacement(schemas.get(&new.r#type), new.behavior(), &old.properties, &new.properties, differ);
+            replacement(schema, new.behavior(), &old.properties, &new.properties, differ);
     }
 
     if replaced > Chance::No {
@@ -95,6 +103,25 @@ fn modify(result: &mut Transition, [old, new]: [&Definition; 2], schemas: &Schem
     } else if updated > Chance::No {
         result.action = Action::Update;
         result.chance = updated.min(exists(old));
+    }
+}
+
+/// Whether only one side has a key. That is an update, whatever its value turns out to be, unless that can be `AWS::NoValue`.
+fn adds_or_removes_value(old: &Expr, new: &Expr) -> bool {
+    match (old, new) {
+        (Expr::Map(_), Expr::Map(_)) => {
+            old.keys_with(new).any(|key| adds_or_removes_value(old.get(key), new.get(key)))
+        }
+        (Expr::List(old), Expr::List(new)) if old.len() == new.len() => {
+            old.iter().zip(new).any(|(old, new)| adds_or_removes_value(old, new))
+        }
+        (Expr::Absent, value) | (value, Expr::Absent) => match value {
+            Expr::Call(..) => !value.contains(&|inner| matches!(inner, Expr::Absent | Expr::Unknown)),
+            Expr::Typed(json) => json != "null",
+            Expr::Absent | Expr::Unknown => false,
+            _ => true,
+        },
+        _ => false,
     }
 }
 
@@ -174,7 +201,7 @@ pub fn reference_change(target: &Transition, attribute: &str) -> Chance {
     let derived = behavior.attribute_source(attribute).map_or(Chance::No, change_of);
 
     // A nested stack or a handler can return other attributes after any update.
-    let is_from_handler = behavior.has_known_handler()
+    let is_from_handler = target.latest().is_custom()
         && !target.changed.is_empty()
         && behavior.attribute_source(attribute).is_none();
     let is_computed = behavior.is_nested_stack() || is_from_handler;

@@ -5,6 +5,7 @@ use super::difference::{Chance, Differ};
 use super::edits;
 use super::emit::StackEmitter;
 use super::externals::{Lookups, Resolver};
+use super::open_parameters;
 use super::parameters::{StackArguments, StackParameters, redeclared};
 use super::predict::{StackScope, dependency_order, predict};
 use super::producers::{Location, Producer};
@@ -44,8 +45,8 @@ pub struct PredictedStack {
     pub lookups: Lookups,
     /// The resources that may be replaced or removed.
     pub destroyed: BTreeSet<String>,
-    /// The edits behind the changes, as sentences.
-    pub causes: Vec<String>,
+    /// Notes on the edits behind the changes.
+    pub causes: Vec<Problem>,
 }
 
 struct StackPredictor<'p> {
@@ -58,7 +59,7 @@ struct StackPredictor<'p> {
     path: Vec<String>,
     producers: Vec<Producer>,
     destroyed: BTreeSet<String>,
-    causes: Vec<String>,
+    causes: Vec<Problem>,
 }
 
 /// Also returns the values that the stack and its nested stacks offer to others.
@@ -108,7 +109,7 @@ fn supplied_arguments(
     if !assumed.is_empty() {
         let message =
             format!("the deployed stack is assumed to have the supplied value of {assumed} already");
-        let note = "If the update changes a value, also supply the deployed one (`--old-parameter` or `oldParameters`).";
+        let note = "If the update changes a value, also pass the deployed one as an old parameter.";
         problems.push(Problem::new(Code::PredictionLimit, message, None).with_note(note));
     }
     arguments
@@ -142,7 +143,7 @@ impl<'p> StackPredictor<'p> {
         self.predict_resources(&mut update, arguments, parent);
 
         self.emit(stack, &update);
-        self.causes.extend(edits::causes(&update.resources));
+        self.causes.extend(edits::causes(roots, &update.parameters, &update.resources));
         let outputs = update.output_changes();
         self.producers.push(update.into_producer(stack));
         outputs
@@ -235,10 +236,10 @@ impl<'p> StackPredictor<'p> {
         let emitter =
             StackEmitter { stack: 0, differ: Differ::STATIC, parameters: &StackParameters::default() };
         emitter.resources(&mut self.builder, &Transitions::new(vec![update]), None);
-        self.causes.push(
-            "the stack's tags changed, and CloudFormation applies them to every resource that supports tags"
-                .to_owned(),
-        );
+
+        let cause =
+            "the stack's tags changed, and CloudFormation applies them to every resource that supports tags";
+        self.causes.push(Problem::new(Code::PredictionCause, cause, None));
     }
 
     fn emit(&mut self, stack: usize, update: &StackUpdate) {
@@ -252,7 +253,7 @@ impl<'p> StackPredictor<'p> {
         for name in old.keys_with(new) {
             emitter.output(builder, name, [old, new].map(|side| side.get(name).get("Value")));
         }
-        builder.problems.extend(update.open_parameters());
+        builder.problems.extend(open_parameters::note(update, differ));
     }
 
     /// Predicts a nested stack, and returns whether each of its outputs changes. Returns `None` if the nested

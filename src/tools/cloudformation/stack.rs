@@ -97,10 +97,10 @@ fn explained(prediction: PredictedStack, input: &StackInput, producers: &Produce
             doubtful.destroyed.difference(&destroyed).cloned().collect()
         }));
     }
-    causes.extend(lookups.causes());
+    causes.extend(lookups.causes().map(|cause| Problem::new(Code::PredictionCause, cause, None)));
     let mut seen = BTreeSet::new();
-    causes.retain(|cause| seen.insert(cause.clone()));
-    notes.extend(causes.into_iter().map(|cause| Problem::new(Code::PredictionCause, cause, None)));
+    causes.retain(|cause| seen.insert((cause.message.clone(), cause.notes.clone())));
+    notes.append(&mut causes);
     notes.append(&mut plan.problems);
     Plan { problems: notes, ..plan }
 }

@@ -18,6 +18,25 @@ pub enum Declaration {
     Parameter,
 }
 
+impl Declaration {
+    pub fn noun(self) -> &'static str {
+        match self {
+            Declaration::Mapping => "mapping",
+            Declaration::Condition => "condition",
+            Declaration::Parameter => "parameter",
+        }
+    }
+
+    /// Its section of a template.
+    pub fn section(self) -> &'static str {
+        match self {
+            Declaration::Mapping => "Mappings",
+            Declaration::Condition => "Conditions",
+            Declaration::Parameter => "Parameters",
+        }
+    }
+}
+
 /// An edited declaration and its name.
 pub type TemplateEdit = (Declaration, String);
 
@@ -81,6 +100,11 @@ impl Definition {
 
     pub fn behavior(&self) -> TypeBehavior {
         TypeBehavior::of(&self.r#type)
+    }
+
+    /// Whether a handler decides what a change does.
+    pub fn is_custom(&self) -> bool {
+        self.r#type.starts_with("Custom::") || self.r#type == "AWS::CloudFormation::CustomResource"
     }
 
     pub fn construct_path(&self) -> Option<&str> {

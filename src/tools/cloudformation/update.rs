@@ -198,32 +198,6 @@ impl<'s> StackUpdate<'s> {
         }
         found
     }
-
-    /// Names the parameters that could settle a possible action.
-    pub fn open_parameters(&self) -> Option<Problem> {
-        let mut names = BTreeSet::new();
-        for resource in self.resources.all.iter().filter(|each| each.chance == Chance::Maybe) {
-            for side in resource.sides() {
-                let changed_values = resource.changed.keys().map(|name| side.properties.get(name));
-                for value in changed_values.chain([&side.condition]) {
-                    value.visit(&mut |inner| {
-                        if let Expr::Parameter(name) = inner
-                            && self.parameters.public_source(inner).is_none()
-                        {
-                            names.insert(name.as_str());
-                        }
-                    });
-                }
-            }
-        }
-        if names.is_empty() {
-            return None;
-        }
-
-        let message = format!("the outcome may depend on the value of {}", listed(names.into_iter(), ", "));
-        let note = "A default is not the deployed value. Supply values with `--parameter NAME=VALUE` or `parameters`. If the declaration changes, also use `--old-parameter` or `oldParameters`.";
-        Some(Problem::new(Code::PredictionLimit, message, None).with_note(note))
-    }
 }
 
 /// Reports transforms, undefined references and exceeded limits.

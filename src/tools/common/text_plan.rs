@@ -26,6 +26,8 @@ pub struct TextPlan {
     pub format: Format,
     /// The provider facts, if the caller supplied them.
     pub facts: Option<FactLookup>,
+    /// Sensitive values outside the compared values.
+    secrets: Vec<Span>,
     input_length: u32,
     /// An empty object, followed by the values of all changes.
     json: String,
@@ -43,6 +45,7 @@ impl TextPlan {
             is_truncated_log: false,
             format,
             facts: None,
+            secrets: Vec::new(),
             input_length: input.len() as u32,
             json: "{}".to_owned(),
             names: IndexMap::new(),
@@ -87,6 +90,7 @@ impl TextPlan {
         self.json.push_str(&builder.appended);
         self.changes = builder.changes;
         self.problems.append(&mut builder.problems);
+        self.secrets.append(&mut builder.secrets);
     }
 
     fn store(&mut self, json: &str) -> Span {
@@ -113,7 +117,9 @@ impl TextPlan {
     }
 
     pub fn finish(self, input: String) -> Plan {
-        let TextPlan { mut stacks, changes, problems, is_past, is_truncated_log, format, json, .. } = self;
+        let TextPlan {
+            mut stacks, changes, problems, is_past, is_truncated_log, format, secrets, json, ..
+        } = self;
         for stack in &mut stacks {
             stack.in_truncated_log = is_truncated_log;
         }
@@ -124,6 +130,6 @@ impl TextPlan {
         }
         let (source, _, mark) = with_marks(input, &json);
         let empty = PlanBuilder::new(&source, mark, Limits::default()).finish(format, &ToolProfile::DEFAULT);
-        Plan { stacks, changes, problems, is_past, ..empty }
+        Plan { stacks, changes, secrets, problems, is_past, ..empty }
     }
 }

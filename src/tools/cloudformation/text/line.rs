@@ -19,8 +19,8 @@ pub enum DiffLine<'t> {
     Section(&'t str),
     NoDifferences,
     Resource(DiffHeader<'t>),
-    /// The kind of a changed declaration, such as `Condition`.
-    Declaration(&'static str),
+    /// A mark, and an entry such as `Condition Name: OLD to NEW`.
+    Declaration(char, &'t str),
     /// A mark, and `Name: OLD to NEW`.
     Output(char, &'t str),
     /// Part of the tables that repeat the changes to permissions.
@@ -37,11 +37,11 @@ impl<'t> DiffLine<'t> {
     pub fn parse(line: &'t str) -> Option<Self> {
         let text = line.trim();
         if let Some((mark, entry)) = marked(line) {
-            let declaration = DECLARATIONS.iter().find(|kind| entry.starts_with(**kind));
-            return declaration
-                .map(|kind| DiffLine::Declaration(kind.trim_end_matches([' ', ':'])))
-                .or_else(|| Some(DiffLine::Output(mark, entry.strip_prefix("Output ")?)))
-                .or_else(|| DiffHeader::parse(mark, entry).map(DiffLine::Resource));
+            if is_declaration(entry) {
+                return Some(DiffLine::Declaration(mark, entry));
+            }
+            let output = entry.strip_prefix("Output ").map(|output| DiffLine::Output(mark, output));
+            return output.or_else(|| DiffHeader::parse(mark, entry).map(DiffLine::Resource));
         }
 
         Some(match text {
@@ -116,7 +116,13 @@ pub fn has_change(line: &str) -> bool {
 }
 
 fn is_declaration(entry: &str) -> bool {
-    DECLARATIONS.iter().any(|kind| entry.starts_with(kind))
+    declaration_kind(entry).is_some()
+}
+
+/// For example `Condition`.
+pub fn declaration_kind(entry: &str) -> Option<&'static str> {
+    let kind = DECLARATIONS.iter().find(|kind| entry.starts_with(**kind))?;
+    Some(kind.trim_end_matches([' ', ':']))
 }
 
 /// The `AWS::S3::Bucket` or `Custom::Seed` that a text starts with.

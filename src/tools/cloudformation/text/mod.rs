@@ -3,6 +3,7 @@
 //! The text shows only what differs between two templates, so a resource's other settings are unknown. Its only checksum is the
 //! closing line, which counts the stacks with differences.
 
+mod declarations;
 mod forcing;
 mod line;
 mod stack;
@@ -11,6 +12,7 @@ mod tree;
 mod values;
 
 pub use line::{has_change, is_about_drift, line_prefix};
+pub use values::with_calls;
 
 use super::difference::Chance;
 use super::facts::TypeBehavior;
@@ -19,8 +21,9 @@ use crate::schema::{Action, Confidence};
 use crate::tools::common::failure::FailureDetector;
 use crate::tools::common::log::{LogLine, LogStream};
 use crate::tools::common::text_plan::TextPlan;
+use declarations::PrintedDeclaration;
 use json_diff::diagnostic::{Code, Problem, Span};
-use line::{Branch, DiffHeader, DiffLine};
+use line::{Branch, DiffHeader, DiffLine, declaration_kind};
 use stack::{PrintedStack, TextGaps};
 use tables::PrintedTable;
 use tree::TreeParser;
@@ -32,7 +35,7 @@ pub fn detect(streams: &[LogStream]) -> Confidence {
     for line in streams.iter().flat_map(|stream| &stream.lines) {
         match DiffLine::parse(&line.text) {
             Some(DiffLine::Resource(_) | DiffLine::Closing(_)) => return Confidence::Certain,
-            Some(DiffLine::Declaration(_)) if has_change(&line.text) => return Confidence::Certain,
+            Some(DiffLine::Declaration(..)) if has_change(&line.text) => return Confidence::Certain,
             Some(DiffLine::NoDifferences | DiffLine::Output(..)) => confidence = Confidence::Likely,
             None if is_forcing(line) => confidence = Confidence::Likely,
             _ => {}
@@ -191,7 +194,7 @@ impl<'t> DiffReader<'_, 't> {
 
     /// Reads one recognized line, and the `body` lines that follow it.
     fn block(&mut self, kind: DiffLine<'t>, body: &'t [LogLine<'t>], span: Span) {
-        let is_entry = matches!(kind, DiffLine::Resource(_) | DiffLine::Declaration(_));
+        let is_entry = matches!(kind, DiffLine::Resource(_) | DiffLine::Declaration(..));
         if self.run.awaits_resource && !is_entry {
             self.damaged(span);
         }
@@ -211,10 +214,7 @@ impl<'t> DiffReader<'_, 't> {
             // Outside a stack, these words may be the headings of another program.
             DiffLine::Section(_) if self.run.stage == StackStage::Outside => {}
             DiffLine::Section(name) => self.begin_section(name, body, span),
-            DiffLine::Declaration(kind) => {
-                self.changed_stack(span);
-                self.omits(&format!("a `{kind}` changes"), span);
-            }
+            DiffLine::Declaration(mark, entry) => self.declaration(mark, entry, span),
             DiffLine::Output(mark, entry) => {
                 if self.changed_stack(span).add_output(mark, entry).is_none() {
                     self.damaged(span);
@@ -229,6 +229,17 @@ impl<'t> DiffReader<'_, 't> {
         }
 
         self.stray_lines(body);
+    }
+
+    fn declaration(&mut self, mark: char, entry: &str, span: Span) {
+        let declaration = PrintedDeclaration::parse(mark, entry);
+        let has_only_listed_users =
+            declaration.as_ref().is_some_and(PrintedDeclaration::has_only_listed_users);
+        self.changed_stack(span).declarations.extend(declaration);
+
+        if !has_only_listed_users {
+            self.omits(&format!("a `{}` changes", declaration_kind(entry).unwrap_or_default()), span);
+        }
     }
 
     fn table_line(&mut self, line: &'t str, span: Span) {
@@ -281,7 +292,10 @@ impl<'t> DiffReader<'_, 't> {
         self.run.section = "Resources";
 
         let DiffHeader { id, r#type, action, .. } = header;
-        if TypeBehavior::of(r#type).is_nested_stack() && action != Action::Forget {
+        // An unchanged `Ref` then means something else. Declarations are printed before resources.
+        if self.changed_stack(span).declarations.iter().any(|declaration| declaration.name() == id) {
+            self.omits(&format!("a declaration and a resource share the ID `{id}`"), span);
+        } else if TypeBehavior::of(r#type).is_nested_stack() && action != Action::Forget {
             self.omits(&format!("nested stack `{id}` changes"), span);
         } else if r#type.starts_with("AWS::Serverless::") || r#type.ends_with("::MODULE") {
             self.omits(&format!("`{id}` expands to other resources"), span);

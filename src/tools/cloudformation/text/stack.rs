@@ -1,5 +1,6 @@
 //! Converts the printed changes of one stack to the plan model.
 
+use super::declarations::{self, PrintedDeclaration};
 use super::forcing::{forcing_paths, is_attribute};
 use super::line::DiffHeader;
 use super::tree::{PropertyTree, link_unknowns};
@@ -24,6 +25,7 @@ pub struct PrintedStack<'t> {
     pub name: Option<&'t str>,
     /// An index into `Plan::stacks`.
     pub index: usize,
+    pub declarations: Vec<PrintedDeclaration>,
     pub resources: Vec<(DiffHeader<'t>, PropertyTree<'t>)>,
     pub outputs: Vec<(&'t str, [Expr; 2])>,
 }
@@ -56,21 +58,10 @@ impl TextGaps {
 }
 
 impl<'t> PrintedStack<'t> {
-    /// Reads `Path Name: OLD to NEW`, or a single value after `[+]` and `[-]`.
+    /// Returns `None` if the line is damaged.
     pub fn add_output(&mut self, mark: char, entry: &'t str) -> Option<()> {
-        let (names, text) = entry.split_at(entry.find(": {")?);
-        let text = &text[2..];
-        let value = |text: &str| values::parse_json(text).map(|value| values::with_calls(&value));
-        let sides = match mark {
-            '+' => [Expr::Absent, value(text)?],
-            '-' => [value(text)?, Expr::Absent],
-            // A quote inside a string is escaped.
-            _ => {
-                let (old, new) = text.split_at(text.find("} to {\"")? + 1);
-                [value(old)?, value(&new[" to ".len()..])?]
-            }
-        };
-        self.outputs.push((names.rsplit(' ').next()?, sides));
+        let (name, sides) = values::named_sides(mark, entry)?;
+        self.outputs.push((name, sides.each_ref().map(values::with_calls)));
         Some(())
     }
 
@@ -99,6 +90,7 @@ impl<'t> PrintedStack<'t> {
         for (name, [old, new]) in &self.outputs {
             emitter.output(builder, name, [old, new]);
         }
+        declarations::emit(&self.declarations, &transitions, builder);
 
         for resource in &transitions.all {
             gaps.record(resource, facts);
@@ -180,7 +172,7 @@ fn path_in_stack<'p>(stack: Option<&str>, path: &'p str) -> &'p str {
 fn read_causes(resource: &mut Transition, tree: &PropertyTree, facts: Option<&FactLookup>) {
     // The CDK shows an update for any custom resource, but its handler decides.
     let r#type = resource.latest().r#type.clone();
-    let is_custom = r#type.starts_with("Custom::") || r#type == "AWS::CloudFormation::CustomResource";
+    let is_custom = resource.latest().is_custom();
     let behavior = resource.latest().behavior();
     let mut has_correction = false;
     for (name, stated) in &tree.changed {

@@ -17,6 +17,22 @@ pub fn parse_json(text: &str) -> Option<Expr> {
     Some(Expr::from_json(Cursor::root(&document), 0))
 }
 
+/// Reads `Path Name: OLD to NEW`, or a single object after `[+]` and `[-]`. Returns the name, and the old and the new value.
+pub fn named_sides(mark: char, entry: &str) -> Option<(&str, [Expr; 2])> {
+    let (names, text) = entry.split_at(entry.find(": {")?);
+    let text = &text[": ".len()..];
+    let sides = match mark {
+        '+' => [Expr::Absent, parse_json(text)?],
+        '-' => [parse_json(text)?, Expr::Absent],
+        // A quote inside a string is escaped.
+        _ => {
+            let (old, new) = text.split_at(text.find("} to {\"")? + 1);
+            [parse_json(old)?, parse_json(&new[" to ".len()..])?]
+        }
+    };
+    Some((names.rsplit(' ').next()?, sides))
+}
+
 /// Strings are printed without quotes, so `5` may be one.
 pub fn scalar(text: String) -> Expr {
     match parse_json(&text) {
