@@ -24,11 +24,23 @@ const MAX_TYPES = 12;
 /** Any resource can have these, whatever its schema is. */
 const META_KEY = /^(?:id|timeouts|lifecycle|depends_on|count|for_each|__defaults|__meta)$/;
 
-/** Custom providers use these too, so they identify no type by themselves. */
-const GENERIC_KEY =
+/** Any provider's resource has these, so they are no reason to mask another type's secrets. */
+const UNIVERSAL_KEY =
   /^(?:name|displayname|description|tags|labels|region|location|zone|project|type|value|key|size|port|enabled|version|createdat|updatedat)$/;
 
+/** Many APIs use these too, so they identify no type by themselves. */
+const GENERIC_KEYS = new Set(
+  `active address annotations body color comment config configuration content data domain email enable format host hostname
+  interval kind label message metadata method mode namespace notes options owner parameters password path priority properties
+  protocol scope settings slug source state status summary target text timeout title ttl url user username values weight`.split(
+    /\s+/,
+  ),
+);
+
 const fold = (name: string): string => name.replaceAll("_", "").toLowerCase();
+
+const isDistinctive = (key: string): boolean =>
+  !META_KEY.test(key) && !UNIVERSAL_KEY.test(fold(key)) && !GENERIC_KEYS.has(fold(key));
 
 /** Returns facts with which the core infers the type of two documents, and masks what any fitting type marks as sensitive. */
 export function withInference(facts: ProviderFacts, { onlyMasks = false } = {}): ProviderFacts {
@@ -41,20 +53,25 @@ export function withInference(facts: ProviderFacts, { onlyMasks = false } = {}):
 
   const masking = { ...facts, maskingTypes: (keys: string) => typesOf(keys).join("\n") };
   if (onlyMasks) return masking;
-  return { ...masking, fittingTypes: (keys) => ifFew(typesOf(keys)).join("\n") || undefined };
+  return {
+    ...masking,
+    fittingTypes: (keys) => identified(typesOf(keys), keys.split("\n")).join("\n") || undefined,
+  };
 }
 
-const ifFew = (types: string[]): string[] => (types.length > MAX_TYPES ? [] : types);
+/** The fitting types, if the keys say anything about them. */
+const identified = (types: string[], keys: readonly string[]): string[] =>
+  types.length <= MAX_TYPES && keys.some(isDistinctive) ? types : [];
 
 export const fittingTypes = (facts: ProviderFacts, keys: readonly string[]): string[] =>
-  ifFew(allFittingTypes(facts, keys));
+  identified(allFittingTypes(facts, keys), keys);
 
 /** Returns the types that have all of the keys and require no other, best first. */
 function allFittingTypes(facts: ProviderFacts, given: readonly string[]): string[] {
   const keys = given.filter((key) => !META_KEY.test(key));
   if (keys.length < MIN_KEYS || !keys.every((key) => /^[a-z]\w{0,99}$/i.test(key))) return [];
   const names = new Set(keys.map(fold));
-  if ([...names].every((name) => GENERIC_KEY.test(name))) return [];
+  if ([...names].every((name) => UNIVERSAL_KEY.test(name))) return [];
   const isPresent = (attribute: Attribute) => attribute.names.some((name) => names.has(name));
   const fitting = candidatesFor(facts, keys).filter(
     ({ attributes }) =>

@@ -3,7 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { compare } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
-import { fittingTypes } from "#package/facts/fitting-types.js";
+import { fittingTypes, withInference } from "#package/facts/fitting-types.js";
 import { runCli } from "../support/run-cli.js";
 
 const reportOf = (...args: (string | object)[]) => JSON.parse(runCli(...args, "--json").stdout);
@@ -18,9 +18,17 @@ test.each([
   ["function_name runtime memory_size", []],
   ["function_name role", []],
   ["name size zone", []],
+  ["name type content", []],
+  ["name hash_key billing_mode", ["aws_dynamodb_table"]],
   ["name partitions retention_ms", []],
 ])("the keys %s fit %j", (keys, types) => {
   expect(fittingTypes(facts, keys.split(" "))).toEqual(types);
+});
+
+test("keys that identify no type still mask what a fitting type marks as sensitive", () => {
+  const { fittingTypes: identified, maskingTypes } = withInference(facts);
+  expect(identified?.("content\nname\ntype")).toBeUndefined();
+  expect(maskingTypes?.("content\nname\ntype")).toContain("aws_organizations_policy");
 });
 
 describe("an inferred type", () => {
