@@ -44,6 +44,15 @@ impl NestedObject<'_> {
         shared > 2 * shared_at_top && shared >= other_keys.min(2) && 3 * shared >= own_keys.min(other_keys)
     }
 
+    /// Whether it is its document's only member, and shares a key with the other document whose values are nonempty strings.
+    /// A shared flag or number is too common: `{"publicAccess": {"enabled": true}}` is an added setting.
+    fn is_sole_wrapper(&self, root: Cursor, other: &FoldedMembers) -> bool {
+        let is_name = |value: &Cursor| value.str().is_some_and(|text| !text.is_empty());
+        let is_only_member = root.is_map() && root.length() == 1 && self.path.0.len() == 1;
+        is_only_member
+            && self.shared.iter().any(|(key, value)| is_name(value) && other.get(key).is_some_and(is_name))
+    }
+
     fn contradicts(&self, best: &NestedObject) -> bool {
         let differs = |(name, value): (&String, &Cursor)| {
             best.shared.get(name).is_some_and(|other| !are_equal(*value, *other, MAX_VALUE_DEPTH))
@@ -68,7 +77,8 @@ impl AlignedPair {
         objects.extend(nested_objects(NEW, roots[NEW], &members[OLD], facts));
         let fits = |object: &&NestedObject| {
             let shared_at_top = if is_list_of_one(roots[object.side]) { 0 } else { shared_at_top };
-            object.fits(members[1 - object.side].len(), shared_at_top)
+            let other = &members[1 - object.side];
+            object.fits(other.len(), shared_at_top) || object.is_sole_wrapper(roots[object.side], other)
         };
         let fitting: Vec<&NestedObject> = objects.iter().filter(fits).collect();
 

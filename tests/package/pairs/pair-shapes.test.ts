@@ -316,3 +316,15 @@ test("a Secret stays hidden in a Kubernetes list", () => {
   const report = compare(list, secret("bmV3ZXI="), { facts });
   expect(JSON.stringify(report) + toText(report)).not.toMatch(/b2xkZXI|bmV3ZXI/);
 });
+
+test.each<[Document, boolean]>([
+  [{ platform: { name: "arm64", image_ids: [] } }, true],
+  [{ platform: { name: "x86" } }, true],
+  [{ platform: { name: "" } }, false],
+  [{ platform: { enabled: true } }, false],
+  [{ platform: { name: "arm64" }, owner: "ops" }, false],
+])("the request %j is a wrapper: %s", (request, isWrapper) => {
+  const response = { id: 3, name: "arm64", enabled: true, images: [] };
+  const { diagnostics } = compare(response, request, { facts });
+  expect(diagnostics.some(({ code }) => code === "wrapper-skipped")).toBe(isWrapper);
+});
