@@ -8,6 +8,6 @@ export interface BothSides {
   hasOldInputs: boolean;
 }
 
-/** Returns the two documents in a custom resource event, or in an object with `before` and `after`, or `olds` and `news`. */
+/** Returns the two documents in a custom resource event, or under `before` and `after`, `olds` and `news`, or `old` and `new`. */
 export const splitSides = (input: string | Uint8Array): BothSides | null =>
   call((module) => module.splitSides(buffer(input)) as BothSides | null);

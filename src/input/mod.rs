@@ -3,4 +3,5 @@
 
 pub mod align;
 pub mod dispatch;
+mod labeled;
 pub mod sides;

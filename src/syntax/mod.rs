@@ -94,6 +94,11 @@ fn content(source: &Source) -> (&str, Option<&str>, u32) {
     })
 }
 
+/// The content of the one code block that makes up a text, or else the text itself.
+pub fn without_fence(text: &str) -> &str {
+    detect::fence(text).map_or(text, |fence| fence.content)
+}
+
 /// Whether a document has placeholders such as `[Object]`.
 pub fn has_omissions(document: &Document) -> bool {
     document.problems().iter().any(|problem| problem.code == Code::ValueOmitted)
