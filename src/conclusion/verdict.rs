@@ -169,19 +169,24 @@ fn normalized(
 
     let (engine_keys, remaining): (DifferenceList, DifferenceList) =
         remaining.into_iter().partition(|each| each.is_engine_key);
-    if !engine_keys.is_empty() {
-        outcome = differences
-            .reviewed
-            .decision()
-            .at_least_minimum(lowered(&outcome, &remaining, |each| each.assessed.forces_replace));
+    let is_lowered_by_conversion =
+        remaining.iter().any(|each| each.assessed.forces_replace && !forces_if_converted(each));
+    if !engine_keys.is_empty() || is_lowered_by_conversion {
+        let outcome_of_rest = lowered(&outcome, &remaining, forces_if_converted);
+        outcome = differences.reviewed.decision().at_least_minimum(outcome_of_rest);
     }
 
-    let mut prediction = prediction(differences, &outcome, &remaining, EqualityRules::Applied);
+    let mut prediction = prediction(differences, &outcome, &remaining, EqualityRules::WithConversions);
     let mut resolved = effective.iter().filter(|each| each.assessed.class.is_same() || is_resolvable(each));
     if resolved.any(|each| !each.is_engine_key && each.assessed.really_changes() != ReallyChanges::No) {
         assume(&mut prediction);
     }
     prediction
+}
+
+/// A JSON string that is compared whole takes the cost of any key inside it, even of one that does not change.
+fn forces_if_converted(difference: &PairDifference) -> bool {
+    difference.assessed.forces_replace && !difference.assessed.is_update_if_converted
 }
 
 fn assume(prediction: &mut Prediction) {
@@ -228,6 +233,8 @@ fn lowered(
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum EqualityRules {
     Applied,
+    /// The suggested conversions of edited values apply too.
+    WithConversions,
     Disregarded,
 }
 
@@ -238,12 +245,10 @@ fn prediction(
     causes: &DifferenceList,
     equality_rules: EqualityRules,
 ) -> Prediction {
-    let forces = |each: &PairDifference| {
-        if equality_rules == EqualityRules::Disregarded {
-            each.forces_as_written
-        } else {
-            each.assessed.forces_replace || each.is_assumed_to_force
-        }
+    let forces = |each: &PairDifference| match equality_rules {
+        EqualityRules::Disregarded => each.forces_as_written,
+        EqualityRules::Applied => each.assessed.forces_replace || each.is_assumed_to_force,
+        EqualityRules::WithConversions => forces_if_converted(each) || each.is_assumed_to_force,
     };
     let mut outcome = with_assumed_replacement(outcome, causes);
     if differences.omits_open_keys {

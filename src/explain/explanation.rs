@@ -42,6 +42,11 @@ pub struct RuleSuggestion {
 }
 
 impl RuleSuggestion {
+    /// Whether it gives an edited value one type without loss, and leaves the edit.
+    pub fn only_converts(&self) -> bool {
+        self.grade == Grade::Certain && !self.settles_all && self.rules.len() == 1
+    }
+
     pub fn patterns(&self) -> impl Iterator<Item = &Path> {
         self.rules.iter().map(|rule| &rule.pattern)
     }

@@ -8,7 +8,7 @@ use crate::explain::{
 use crate::report::differences::AssessedDifference;
 use crate::report::explained_decision::ExplainedDecision;
 use crate::rules::{EqualityWord, Scope, Word};
-use crate::schema::{Cause, ChangeKind, Classification, Grade, OldIs, ReallyChanges};
+use crate::schema::{Action, Cause, ChangeKind, Classification, Grade, OldIs, ReallyChanges};
 use json_diff::json::Document;
 use json_diff::path::{Path, Step};
 
@@ -73,8 +73,10 @@ impl FindingReader<'_> {
             (is_incidental && class == Classification::Unknown).then_some(Consequence::OfReplacement)
         });
         let remaining = nested.as_ref().map_or(0, |nested| nested.remaining);
+        let leaves_update = nested.as_ref().is_some_and(|nested| nested.effect.most == Action::Update);
 
         AssessedDifference {
+            is_update_if_converted: leaves_update && suggestion.is_some_and(RuleSuggestion::only_converts),
             kind: context.site.kind,
             is_hashed: is_hashed(context, suggestion),
             forces_replace: decision.forces_replace() && !is_incidental,

@@ -79,3 +79,12 @@ test("a stated action gets no conversion, because no rule changes it", () => {
   const entry = { address: "queue.mail", action: "update", old: { size: "3" }, new: { size: 6 } };
   expect(review(JSON.stringify([entry])).resources[0]?.findings).toMatchObject([{ suggestion: null }]);
 });
+
+test.each([
+  [{ disk: { name: "a" }, size: 2 }, "update"],
+  [{ disk: { name: "b" }, size: 1 }, "replace"],
+])("after normalizing, a JSON string edited to %j has the outcome of its changed keys", (spec, verdict) => {
+  const old = { spec: JSON.stringify({ disk: { name: "a" }, size: 1 }) };
+  const { conclusion } = compare(old, { spec }, { rules: { "*": { "spec.disk.name": "immutable" } } });
+  expect([conclusion.expected.verdict, conclusion.normalized.verdict]).toEqual(["replace", verdict]);
+});
