@@ -4,6 +4,7 @@
 
 use super::cause;
 use super::explanation::RuleSuggestion;
+use super::joined::joined_values;
 use super::same_content::resemblance;
 use crate::diff::compare::Differences;
 use crate::diff::decide::{ResourceDecision, SiteContext};
@@ -293,8 +294,12 @@ fn is_lossy_conversion(context: &SiteContext) -> bool {
         })
 }
 
-/// Leaves the question open for strings with similar content. The reason describes neither, so it is safe for secrets.
+/// Leaves the question open for values with similar content. The reason describes neither, so it is safe for secrets.
 fn by_resemblance(context: &SiteContext) -> Option<Assessment> {
+    if let Some(reason) = joined_values(context) {
+        return Some(Assessment::new(ReallyChanges::Unknown, reason));
+    }
+
     let old = Scalar::text_at(context.documents.old, context.old?)?;
     let new = Scalar::text_at(context.documents.new, context.new?)?;
     Some(Assessment::new(ReallyChanges::Unknown, resemblance(&context.path(), &old, &new)?))

@@ -9,6 +9,7 @@ use super::explanation::{
 };
 use crate::diff::compare::{Differences, ListAlignment, compare};
 use crate::diff::decide::SiteContext;
+use crate::explain::suggest::arguments::names_as_written;
 use crate::explain::suggest::retyped_set::{SET_CONDITION, retyped_set};
 use crate::explain::suggest::trial::{FoundSuggestion, TriedWords};
 use crate::normalize;
@@ -256,12 +257,3 @@ fn have_same_value(differences: &Differences, [old, new]: [usize; 2]) -> bool {
 const KEYED_IF: &str = "the order of these items does not matter";
 
 const KEYS_IF: &str = "these keys are case-insensitive";
-
-/// Formats member names as the arguments of `keyed`.
-fn names_as_written(names: &[String]) -> String {
-    let is_bare = |name: &str| {
-        !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-".contains(&byte))
-    };
-    let name = |name: &String| if is_bare(name) { name.clone() } else { json::quoted(name) };
-    names.iter().map(name).collect::<Vec<_>>().join(", ")
-}

@@ -9,6 +9,7 @@ mod explainer;
 mod explanation;
 mod groups;
 mod invisible;
+mod joined;
 mod layout;
 mod message;
 mod quoted;

@@ -324,6 +324,13 @@ fn is_accidental_conversion(
         return false;
     }
 
+    // An object that the service expands or a list that it joins is not what New should send.
+    let is_expanded = difference.assessed.cause == Cause::Reference && types[0] == ValueType::Map;
+    let has_container = types.iter().any(|each| matches!(each, ValueType::List | ValueType::Map));
+    if is_expanded || (has_container && difference.assessed.suggested.is_none()) {
+        return false;
+    }
+
     let is_same_number =
         as_number(documents.old.raw(old)).is_some_and(|old| Some(old) == as_number(documents.new.raw(new)));
     let is_deliberate = is_same_number

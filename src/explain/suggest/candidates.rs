@@ -123,7 +123,6 @@ const fn ask(word: EqualityWord, fits: Fits, same_if: &'static str) -> Candidate
 }
 
 const NOT_IN_THE_SHORTER: &str = "the short name refers to the same resource as the full path";
-pub const REF_CONDITION: &str = "the cloud API uses only the object's ID";
 const FILLED_IN: &str = "the cloud API sets this value and you did not remove it on purpose";
 const READ_AS_DURATION: &str = "the value is parsed as a duration";
 const BARE_DURATION: &str = "the value is parsed as a duration and a bare number uses the matching unit";
@@ -275,7 +274,6 @@ const CANDIDATES: &[CandidateWord] = &[
         "the configuration sets a version prefix and the cloud API chooses the rest",
     ),
     likely(EqualityWord::ImageRef, Fits::Within, "the value is a container image reference"),
-    likely(EqualityWord::Ref, Fits::TextAndContainer, REF_CONDITION),
     likely_with(
         EqualityWord::EnumAlias,
         "ip-protocol",

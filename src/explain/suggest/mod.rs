@@ -5,9 +5,11 @@
 //! edited type mismatch, and `accepted` tracks earlier suggestions.
 
 pub mod accepted;
+pub mod arguments;
 pub mod candidates;
 pub mod conversion;
 pub mod questions;
+pub mod reference;
 pub mod remaining;
 pub mod retyped_set;
 pub mod trial;

@@ -4,7 +4,7 @@
 //! Trying one keyword at a time misses this, because it takes two rules: `set` for the list and an element type.
 
 use super::accepted::rule_pattern;
-use super::candidates::REF_CONDITION;
+use super::reference::REF_CONDITION;
 use crate::diff::compare::ListAlignment;
 use crate::diff::decide::SiteContext;
 use crate::diff::equivalence::is_lossless_number;

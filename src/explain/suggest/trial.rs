@@ -7,6 +7,7 @@ use super::accepted::rule_pattern;
 use super::candidates::{CandidateSite, WITH_TERMS};
 use super::conversion::{Conversion, conversion};
 use super::questions::Question;
+use super::reference::{ReferenceWords, reference_words};
 use crate::diff::compare::Differences;
 use crate::diff::decide::{NewIs, SiteContext};
 use crate::explain::cause;
@@ -15,6 +16,7 @@ use crate::explain::explanation::{Explanation, NestedDiff, RuleSuggestion, Sugge
 use crate::explain::layout::layout;
 use crate::rules::{EqualityWord, STEPS, Term, Word, equalities, has_equality};
 use crate::schema::{Cause, Classification, Grade};
+use crate::syntax::cursor::Cursor;
 use json_diff::diff::PathId;
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
@@ -61,6 +63,7 @@ impl Explainer<'_> {
         }
 
         self.try_candidates(&site)
+            .or_else(|| self.try_reference(&site))
             .or_else(|| self.try_conversion(&site))
             .unwrap_or_else(|| FoundSuggestion { suggestion: self.ask_about(&site), nested: None })
     }
@@ -103,6 +106,19 @@ impl Explainer<'_> {
             }
         }
         partial
+    }
+
+    /// The `ref` keyword for an object and a scalar that may refer to it.
+    fn try_reference(&mut self, site: &TrialSite) -> Option<FoundSuggestion> {
+        let ReferenceWords { terms, same_if } = reference_words(site.context)?;
+        if self.masking.is_of_secret(site.context) {
+            return None;
+        }
+
+        let words = TriedWords { terms: &terms, grade: Grade::Likely, same_if: Some(same_if) };
+        let mut found = self.try_words(site, words)?;
+        found.suggestion.as_mut()?.cause = Cause::Reference;
+        Some(found)
     }
 
     /// The keyword that gives an edited scalar one type. The edit remains.
@@ -333,7 +349,7 @@ impl Explainer<'_> {
         {
             nested.layout = layout(opened);
         }
-        if is_other_than_first(context, &rule, &nested) {
+        if is_other_than_first(context, &rule, &nested) || wraps_unrelated_object(context, &rule) {
             return FoundSuggestion::default();
         }
         nested.spurious += nested.layout.count();
@@ -385,6 +401,20 @@ fn is_other_than_first(context: &SiteContext, rule: &SuggestedRule, nested: &Nes
     has_equality(&rule.words, EqualityWord::OneOrMany)
         && is_list(context.documents.old, context.old) != is_list(context.documents.new, context.new)
         && nested.examples.first().is_some_and(|left| left.path == first())
+}
+
+/// Whether `one-or-many` would compare an object with a list's first element, although they have no key in common.
+fn wraps_unrelated_object(context: &SiteContext, rule: &SuggestedRule) -> bool {
+    let (Some(old), Some(new)) = (context.old, context.new) else { return false };
+    let (old, new) = (Cursor::at(context.documents.old, old), Cursor::at(context.documents.new, new));
+    let (object, list) = if old.is_map() { (old, new) } else { (new, old) };
+    let Some(first) = list.elements().next() else { return false };
+
+    // In a map by name, a key such as `name` holds a whole entry.
+    let is_shared = |(key, value): (String, Cursor)| {
+        first.get(&key).is_some_and(|other| other.is_container() == value.is_container())
+    };
+    has_equality(&rule.words, EqualityWord::OneOrMany) && object.is_map() && !object.members().any(is_shared)
 }
 
 /// The cause implied by the last keyword.

@@ -1,0 +1,50 @@
+//! Finds the member by which a scalar may refer to an object, as `"c0ffee"` does to `{"sha": "c0ffee", "url": "…"}`.
+
+use super::arguments::names_as_written;
+use crate::diff::decide::SiteContext;
+use crate::providers::quirks::fold_name;
+use crate::rules::{EqualityWord, Term, Word};
+use crate::syntax::cursor::Cursor;
+use json_diff::json::NodeKind;
+
+pub const REF_CONDITION: &str = "the cloud API uses only the object's ID";
+const MEMBER_CONDITION: &str = "the equal member identifies the object, and the cloud API uses no other";
+
+/// The keywords that equate an object with a scalar.
+pub struct ReferenceWords {
+    pub terms: Vec<Term>,
+    pub same_if: &'static str,
+}
+
+/// Returns `None` unless one side is an object, and the other is its ID or a string that equals one of its members.
+pub fn reference_words(context: &SiteContext) -> Option<ReferenceWords> {
+    let old = Cursor::at(context.documents.old, context.old?);
+    let new = Cursor::at(context.documents.new, context.new?);
+    let (object, scalar) = if old.is_map() { (old, new) } else { (new, old) };
+    if object.is_special() || !matches!(scalar.kind(), NodeKind::String | NodeKind::Number) {
+        return None;
+    }
+
+    let text = scalar.written().filter(|text| !text.is_empty())?;
+    let equal: Vec<_> =
+        object.members().filter(|(_, value)| value.written().as_ref() == Some(&text)).collect();
+
+    let id = equal.iter().find(|(key, _)| is_id(key, object));
+    // A number can happen to equal any count or size.
+    let is_same_string = |value: &Cursor| [value.kind(), scalar.kind()] == [NodeKind::String; 2];
+    let (key, value) = id.or_else(|| equal.iter().find(|(_, value)| is_same_string(value)))?;
+
+    let argument = if key == "id" { String::new() } else { names_as_written(std::slice::from_ref(key)) };
+    let mut terms = vec![Term::new(Word::Equality(EqualityWord::Ref), &argument)];
+    if value.kind() != scalar.kind() {
+        terms.push(Term::new(Word::Equality(EqualityWord::Integer), ""));
+    }
+    Some(ReferenceWords { terms, same_if: if id.is_some() { REF_CONDITION } else { MEMBER_CONDITION } })
+}
+
+/// Beside `id`, a key such as `site_id` identifies another object.
+fn is_id(key: &str, object: Cursor) -> bool {
+    let is_plain_id = |key: &str| fold_name(key) == "id";
+    let ends_like_id = ["_id", "-id", "Id", "ID", "uid"].iter().any(|end| key.ends_with(end));
+    is_plain_id(key) || (ends_like_id && !object.members().any(|(other, _)| is_plain_id(&other)))
+}
