@@ -972,7 +972,7 @@ detail: string, };
 /**
  * How a provider fact applies to a key.
  */
-export type KeyReasonKind = "converted" | "mistyped" | "conditional" | "suppressed" | "unevaluated" | "unrecorded" | "live-only" | "zero-value" | "omitted-from-set" | "other-format" | "unmatched" | "unaligned" | "deleted" | "respelled" | "engine-key" | "one-way" | "embedded-mismatch" | "only-in-new";
+export type KeyReasonKind = "converted" | "mistyped" | "conditional" | "suppressed" | "unevaluated" | "unrecorded" | "live-only" | "zero-value" | "omitted-from-set" | "other-format" | "unmatched" | "unaligned" | "deleted" | "respelled" | "engine-key" | "one-way" | "embedded-mismatch" | "only-in-new" | "never-applied" | "no-schema";
 
 /**
  * A well-known mistake with a key, from the provider knowledge base.

@@ -47,6 +47,13 @@ export const engineKeys = (conclusion: Conclusion): Set<string> => pathsWith(con
 export const possiblyWriteOnly = (conclusion: Conclusion): Set<string> =>
   pathsWith(conclusion, "only-in-new");
 
+/** The open keys of a live Kubernetes object that its last-applied annotation lacks. */
+export const neverApplied = (conclusion: Conclusion): Set<string> => pathsWith(conclusion, "never-applied");
+
+/** Whether the facts cover only the metadata of a Kubernetes kind. */
+export const lacksSchema = ({ reasons }: Conclusion): boolean =>
+  reasons.some(({ kind }) => kind === "no-schema");
+
 const pathsWith = ({ reasons }: Conclusion, wanted: KeyReasonKind): Set<string> =>
   new Set(reasons.filter(({ kind }) => kind === wanted).map(({ path }) => path));
 

@@ -16,6 +16,10 @@ export function withoutOpenKeys(conclusion: Conclusion): Conclusion {
 export const openPaths = ({ open }: Conclusion): Set<string> =>
   new Set(open?.keys.flatMap(({ paths }) => paths));
 
+/** The pattern of the open key at each of those paths. */
+export const openPatterns = ({ open }: Conclusion): Map<string, string> =>
+  new Map(open?.keys.flatMap(({ pattern, paths }) => paths.map((path) => [path, pattern] as const)));
+
 /** The differences that have a finding other than an open key. */
 export function settledDifferences(conclusion: Conclusion, differences: readonly Difference[]): Difference[] {
   const open = openPaths(conclusion);
@@ -23,16 +27,20 @@ export function settledDifferences(conclusion: Conclusion, differences: readonly
 }
 
 /** The rows that show an open key, each with its pattern. A row can pair other elements than its findings do. */
-export function openRows({ open }: Conclusion, rows: readonly DiffRow[]): Map<DiffRow, string> {
-  const patterns = new Set(open?.keys.map(({ pattern }) => pattern));
-  const paths = new Set(open?.keys.flatMap((key) => key.paths));
+export function openRows(conclusion: Conclusion, rows: readonly DiffRow[]): Map<DiffRow, string> {
+  const byPath = openPatterns(conclusion);
+  const patterns = new Set(byPath.values());
+
+  const patternOf = (row: DiffRow): string | undefined => {
+    if (row.within === undefined) return byPath.get(row.path);
+    if (row.kind !== "delete" || row.class === "ignored") return undefined;
+    return [withWildcards(row.path), row.path].find((pattern) => patterns.has(pattern));
+  };
 
   const byRow = new Map<DiffRow, string>();
   for (const row of patterns.size > 0 ? rows : []) {
-    const pattern = withWildcards(row.path);
-    const isRepaired = row.within !== undefined && row.kind === "delete" && row.class !== "ignored";
-    const isOpen = isRepaired ? patterns.has(pattern) : row.within === undefined && paths.has(row.path);
-    if (isOpen) byRow.set(row, pattern);
+    const pattern = patternOf(row);
+    if (pattern !== undefined) byRow.set(row, pattern);
   }
   return byRow;
 }

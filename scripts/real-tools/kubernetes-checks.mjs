@@ -7,7 +7,10 @@
  * @typedef {{ path: string[], value: unknown, answer: Answer }} Edit
  * @typedef {{ manifest: Manifest, live: Manifest, edits?: Edit[], redundant?: string[] }} Observation
  *   `redundant` has the dotted paths whose removal leaves the stored object unchanged.
- * @typedef {(old: Manifest, now: Manifest) => "no-op" | "update" | "replace" | "rejected" | "undecided"} Judge
+ * @typedef {Record<string, string[]>} Rules
+ * @typedef {{ pattern: string, rule: string[] }} OpenKey
+ * @typedef {"no-op" | "update" | "replace" | "rejected" | "undecided"} Verdict
+ * @typedef {(old: Manifest, now: Manifest, rules?: Rules) => { verdict: Verdict, open: OpenKey[] }} Judge
  */
 
 /** @param {Manifest} manifest */
@@ -47,15 +50,30 @@ export const removablePaths = (manifest) =>
   pathsIn(manifest).filter((path) => !/^(apiVersion|kind|metadata(\.name(space)?)?)$/.test(path.join(".")));
 
 /**
- * @param {(old: Manifest, now: Manifest) => { verdict: { action: string }, conclusion: { expected: { verdict: string } }, coverage?: { conditional: string[], unlisted: string[] } }} compare
- * @returns {Judge}
+ * @typedef {object} Report
+ * @property {{ action: string }} verdict
+ * @property {{ expected: { verdict: string }, open?: { keys: OpenKey[], expected: { action: string } } }} conclusion
+ * @property {{ conditional: string[], unlisted: string[] }} [coverage]
  */
-export const judgeWith = (compare) => (old, now) => {
-  const { verdict, coverage, conclusion } = compare(old, now);
+
+/** @type {(report: Report) => Verdict} */
+function verdictOf({ verdict, coverage, conclusion }) {
   if (conclusion.expected.verdict === "rejected") return "rejected";
+  if (conclusion.open?.expected.action === "no-op") return "undecided";
   if (verdict.action === "no-op" || verdict.action === "replace") return verdict.action;
   return coverage?.conditional.length || coverage?.unlisted.length ? "undecided" : "update";
-};
+}
+
+/**
+ * @param {(old: Manifest, now: Manifest, rules: { "*": Rules }) => Report} compare
+ * @returns {Judge}
+ */
+export const judgeWith =
+  (compare) =>
+  (old, now, rules = {}) => {
+    const report = compare(old, now, { "*": rules });
+    return { verdict: verdictOf(report), open: report.conclusion.open?.keys ?? [] };
+  };
 
 /** @type {Record<Answer, string[]>} */
 const ACCEPTABLE = {
@@ -66,20 +84,26 @@ const ACCEPTABLE = {
 };
 
 /**
- * Runs every check of one object.
+ * Runs every check of one object. The cluster has set the keys that are open for the unchanged manifest, so every check
+ * gets that answer.
  *
  * @param {Observation} observation
  * @param {Judge} judge
  */
 export function check({ manifest, live, edits = [], redundant = [] }, judge) {
   const namespaces = new Set([manifest.metadata.namespace, live.metadata.namespace, undefined]);
+  const { open } = judge(live, manifest);
+  const answers = Object.fromEntries(open.map(({ pattern, rule }) => [pattern, rule]));
+  const verdictOn = (/** @type {Manifest} */ now) => judge(live, now, answers).verdict;
+
   return {
+    open: Object.keys(answers),
     equality: [...namespaces].map((namespace) => {
-      const verdict = judge(live, edited(manifest, ["metadata", "namespace"], namespace));
+      const verdict = verdictOn(edited(manifest, ["metadata", "namespace"], namespace));
       return { subject: `namespace ${namespace ?? "omitted"}`, verdict, isRight: verdict === "no-op" };
     }),
     edits: edits.map(({ path, value, answer }) => {
-      const verdict = judge(live, edited(manifest, path, value));
+      const verdict = verdictOn(edited(manifest, path, value));
       return {
         subject: `${path.join(".")} (${answer})`,
         verdict,
@@ -89,7 +113,7 @@ export function check({ manifest, live, edits = [], redundant = [] }, judge) {
     removals: removablePaths(manifest)
       .filter((path) => !redundant.includes(path.join(".")))
       .map((path) => {
-        const verdict = judge(live, edited(manifest, path));
+        const verdict = verdictOn(edited(manifest, path));
         return { subject: `without ${path.join(".")}`, verdict, isRight: verdict !== "no-op" };
       }),
   };

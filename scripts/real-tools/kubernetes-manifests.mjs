@@ -486,7 +486,7 @@ export const manifests = [
   widget("rich", { spec: { size: 1, parts: [] } }, { ...own, finalizers: ["example.com/backup"] }),
 ];
 
-/** These are applied as `kubectl apply` does by default, with an annotation that shows which fields the cluster chose. */
+/** These are applied as `kubectl apply` does by default, with an annotation that lacks the fields which the cluster chose. */
 export const withLastApplied = [
   "Ingress/classless",
   "PersistentVolumeClaim/classless",
@@ -510,7 +510,7 @@ export const toolPatches = {
       },
     },
   },
-  // No list names these keys. Only the last applied manifest shows that they are not the user's.
+  // No list names these keys. They are open, because a server-side apply may have set them.
   "Pod/pinned": {
     metadata: {
       labels: { "mesh.example.com/injected": "true" },

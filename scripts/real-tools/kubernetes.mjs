@@ -135,7 +135,7 @@ async function report(observations) {
   const load = (/** @type {string} */ file) => import(pathToFileURL(join(packageFolder, file)).href);
   const [{ compare, init }, { facts }] = await Promise.all([load("index.js"), load("provider-facts.js")]);
   await init();
-  const judge = judgeWith((old, now) => compare(old, now, { facts }));
+  const judge = judgeWith((old, now, rules) => compare(old, now, { facts, rules }));
   const checked = observations.map((observation) => ({
     name: nameOf(observation.manifest),
     ...check(observation, judge),
@@ -151,7 +151,11 @@ async function report(observations) {
     if (wrong.length > 0) process.exitCode = 1;
   }
   const equal = checked.filter(({ equality }) => equality.every(({ isRight }) => isRight));
-  console.log(`${equal.length} of ${checked.length} live objects equal their manifests`);
+  const undecided = equal.filter(({ open }) => open.length > 0);
+  for (const { name, open } of undecided) console.log(`undecided: ${name}, only live: ${open.join(", ")}`);
+  console.log(
+    `${equal.length - undecided.length} of ${checked.length} live objects equal their manifests, ${undecided.length} are undecided`,
+  );
 }
 
 /** @param {string[]} args */

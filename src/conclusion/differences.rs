@@ -2,9 +2,9 @@
 
 use super::one_sided::{OneSidedKey, OneSidedKeys};
 use crate::diff::decide::SiteContext;
-use crate::providers::facts::kubernetes::is_live_object;
+use crate::providers::facts::kubernetes::{LiveOrigin, is_live_object};
 use crate::providers::facts::{AppliedFacts, Mistyped};
-use crate::report::{AssessedDifference, ReviewedPair, ReviewedResource};
+use crate::report::{AssessedDifference, ReviewedPair, ReviewedResource, live_origin};
 use crate::rules::Scope;
 use crate::schema::{Classification, Coverage, KeyReasonKind, Resource, SettledBy};
 use crate::syntax::{self, cursor::Cursor};
@@ -286,9 +286,13 @@ fn doubt(facts: &AppliedFacts, context: &SiteContext, members: &[Path]) -> Optio
     let is_manifest = facts.facts.is_manifest;
     let is_zero =
         context.new.is_some_and(|new| matches!(context.documents.new.raw(new), "false" | "0" | r#""""#));
+    let is_live_only = context.new.is_none()
+        && is_live_object(Cursor::root(context.documents.old))
+        && live_origin(facts, context) != Some(LiveOrigin::Applied);
+
     if facts.is_old_foreign {
         Some(KeyReasonKind::OtherFormat)
-    } else if is_manifest && context.new.is_none() && is_live_object(Cursor::root(context.documents.old)) {
+    } else if is_manifest && is_live_only {
         Some(KeyReasonKind::LiveOnly)
     } else if is_manifest && is_unset && is_zero && facts.may_drop_zero(&context.path()) {
         Some(KeyReasonKind::ZeroValue)

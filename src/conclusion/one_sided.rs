@@ -4,9 +4,10 @@
 //! The values cannot show that: a live object looks the same after the user has removed its name.
 
 use crate::diff::decide::SiteContext;
-use crate::providers::facts::{AppliedFacts, kubernetes, of_wrapper, values_at};
-use crate::report::ReviewedPair;
-use crate::rules::{Rule, STEPS, Scope, Word};
+use crate::providers::facts::kubernetes::LiveOrigin;
+use crate::providers::facts::{AppliedFacts, of_wrapper, values_at};
+use crate::report::{ReviewedPair, live_origin};
+use crate::rules::{Rule, SERVER_FIELD, STEPS, Scope, Word};
 use crate::schema::OldIs;
 use crate::syntax::cursor::Cursor;
 use json_diff::diagnostic::{Code, Span};
@@ -19,12 +20,14 @@ use std::collections::BTreeMap;
 #[derive(Clone)]
 pub struct OneSidedKey {
     pub path: Path,
-    /// The path with `[*]` for each list element.
+    /// The path for a rule. It has `[*]` for each list element, except in a live Kubernetes object.
     pub pattern: Path,
     /// `Delete` if only Old has it, and `Add` if only New has it.
     pub kind: ChangeKind,
     /// Whether the user could later set an object there.
     pub may_be_object: bool,
+    /// Whether a live Kubernetes object has a last-applied annotation without it.
+    pub is_never_applied: bool,
 }
 
 pub struct OneSidedKeys<'p> {
@@ -55,39 +58,51 @@ impl<'p> OneSidedKeys<'p> {
     /// The key at a difference, unless a rule, a provider fact or another list element accounts for it.
     pub fn at(&mut self, context: &SiteContext) -> Option<OneSidedKey> {
         let SiteContext { differences, site, documents, .. } = *context;
-        let is_member = differences.paths.ends_with_key(site.path) && !differences.is_in_text(site.path);
-        if !is_member || !matches!(site.kind, ChangeKind::Add | ChangeKind::Delete) {
+        let is_one_sided = matches!(site.kind, ChangeKind::Add | ChangeKind::Delete);
+        if !is_one_sided || differences.is_in_text(site.path) {
+            return None;
+        }
+
+        let origin = self.facts.and_then(|facts| live_origin(facts, context));
+        if origin.is_none() && !differences.paths.ends_with_key(site.path) {
             return None;
         }
 
         let path = context.path();
-        if path.0.len() > STEPS || is_named_by_user(context, &path) || self.is_settled(context, &path) {
+        if path.0.len() > STEPS || is_named_by_user(context, &path) {
+            return None;
+        }
+
+        let pattern = match origin {
+            Some(LiveOrigin::Applied) => return None,
+            // Each element of a Kubernetes list can have another owner.
+            Some(LiveOrigin::NeverApplied | LiveOrigin::Unrecorded) => path.clone(),
+            None => self.unsettled_pattern(context, &path)?,
+        };
+        let may_be_object =
+            context.old.is_some_and(|old| matches!(documents.old.kind(old), NodeKind::Map | NodeKind::Null));
+        let is_never_applied = origin == Some(LiveOrigin::NeverApplied);
+        Some(OneSidedKey { path, pattern, kind: site.kind, may_be_object, is_never_applied })
+    }
+
+    /// The pattern for a key in all list elements, unless a provider fact or one of those elements accounts for it.
+    fn unsettled_pattern(&mut self, context: &SiteContext, path: &Path) -> Option<Path> {
+        if self.is_settled(context, path) {
             return None;
         }
 
         let pattern = path.with_any_element();
-        let (known, other) = match site.kind {
-            ChangeKind::Add => (&mut self.absent_from_old, documents.old),
-            _ => (&mut self.absent_from_new, documents.new),
+        let (known, other) = match context.site.kind {
+            ChangeKind::Add => (&mut self.absent_from_old, context.documents.old),
+            _ => (&mut self.absent_from_new, context.documents.new),
         };
         let is_absent = *known.entry(pattern.clone()).or_insert_with(|| lacks_key(other, &pattern));
-        if !is_absent {
-            return None;
-        }
-
-        let may_be_object =
-            context.old.is_some_and(|old| matches!(documents.old.kind(old), NodeKind::Map | NodeKind::Null));
-        Some(OneSidedKey { path, pattern, kind: site.kind, may_be_object })
+        is_absent.then_some(pattern)
     }
 
     /// Whether provider facts say what omitting the key means. `CloudFormation`'s schemas do not.
     fn is_settled(&self, context: &SiteContext, path: &Path) -> bool {
         let Some(applied @ AppliedFacts { facts, .. }) = self.facts else { return false };
-        if facts.is_manifest && kubernetes::may_be_from_controller(Cursor::root(context.documents.old), path)
-        {
-            return false;
-        }
-
         applied.is_managed(path) || (!facts.is_partial && context.has_scope_from_facts())
     }
 }
@@ -99,7 +114,8 @@ fn is_template_entry(document: &Document) -> bool {
 /// Whether an option or a rule of the user names the key or a value inside it. A rule for its parent, or for `*`, does not.
 fn is_named_by_user(context: &SiteContext, path: &Path) -> bool {
     let names_key = |Path(pattern): &Path| {
-        let is_literal = pattern.get(path.0.len() - 1).is_some_and(|step| *step != Step::Any);
+        let is_literal =
+            pattern.get(path.0.len() - 1).is_some_and(|step| !matches!(step, Step::Any | Step::AnyElement));
         is_literal && pattern.iter().zip(&path.0).all(|(step, reached)| step.covers(reached))
     };
     let mut rules = context.differences.rules().rules().iter();
@@ -108,11 +124,12 @@ fn is_named_by_user(context: &SiteContext, path: &Path) -> bool {
         || context.differences.is_in_replace_on_changes(context.site)
 }
 
-/// Provider facts and the sensitivity marks of the input become rules too.
+/// Provider facts, the sensitivity marks of the input and the fields that Kubernetes sets become rules too.
 fn is_users_rule(rule: &Rule) -> bool {
     let only_masks = rule.words.iter().all(|term| term.word == Word::Scope(Scope::Secret));
     let is_mark = only_masks && rule.span == Span::default();
-    rule.source.is_none() && !is_mark
+    let is_server_field = rule.words.iter().any(|term| term.reason() == Some(SERVER_FIELD));
+    rule.source.is_none() && !is_mark && !is_server_field
 }
 
 /// Whether a document has objects in which the pattern's last key could be, and none of them has it.

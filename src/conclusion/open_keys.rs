@@ -2,7 +2,7 @@
 
 use super::differences::PairDifferences;
 use super::verdict::predict_as_removed;
-use crate::schema::{Certainty, Conclusion, OpenKey, OpenKeys, Prediction};
+use crate::schema::{Certainty, Conclusion, KeyReason, KeyReasonKind, OpenKey, OpenKeys, Prediction};
 use indexmap::IndexMap;
 use json_diff::path::Path;
 
@@ -17,8 +17,19 @@ pub fn predict(differences: &PairDifferences) -> Conclusion {
     let Conclusion { expected, normalized, .. } = predict_as_removed(&differences.without_open_keys());
     lower_minimum(&mut conclusion.expected, &expected);
     lower_minimum(&mut conclusion.normalized, &normalized);
+    conclusion.reasons.extend(never_applied(differences));
 
     Conclusion { open: Some(OpenKeys { keys, expected, normalized, may_lose_data: false }), ..conclusion }
+}
+
+fn never_applied(differences: &PairDifferences) -> Vec<KeyReason> {
+    let keys = differences.all.iter().flat_map(|each| &each.open_keys).filter(|key| key.is_never_applied);
+    keys.map(|key| KeyReason {
+        path: key.path.to_string(),
+        kind: KeyReasonKind::NeverApplied,
+        detail: String::new(),
+    })
+    .collect()
 }
 
 fn lower_minimum(prediction: &mut Prediction, without_open_keys: &Prediction) {

@@ -5,7 +5,7 @@ use super::embedded::embedded_mismatches;
 use crate::diff::decide::SiteContext;
 use crate::input::dispatch::manifest_type;
 use crate::normalize::quantity_in_base_units;
-use crate::providers::facts::converted_type;
+use crate::providers::facts::{converted_type, kubernetes};
 use crate::report::AssessedDifference;
 use crate::schema::{
     Action, Cause, Certainty, Classification, Conclusion, Grade, KeyReason, KeyReasonKind, Outcome, PairTool,
@@ -322,6 +322,9 @@ fn reasons(differences: &PairDifferences) -> Vec<KeyReason> {
     let mut reasons: Vec<KeyReason> = mistyped
         .map(|value| reason(value.path.to_string(), KeyReasonKind::Mistyped, value.wanted.as_str()))
         .collect();
+    if kubernetes::lacks_schema(&facts.facts) {
+        reasons.push(reason(String::new(), KeyReasonKind::NoSchema, ""));
+    }
 
     for each in &differences.all {
         let path = &each.assessed.path;

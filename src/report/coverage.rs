@@ -4,8 +4,10 @@ use super::resource::ReviewedResource;
 use crate::diff::decide::SiteContext;
 use crate::model::ATTRIBUTES;
 use crate::providers::facts::AppliedFacts;
+use crate::providers::facts::kubernetes::LiveOrigin;
 use crate::providers::quirks::attribute_names;
-use crate::schema::{Action, Classification, Coverage};
+use crate::schema::{Action, Classification, Coverage, OldIs};
+use crate::syntax::cursor::Cursor;
 use json_diff::json::NodeKind;
 use json_diff::kinds::ChangeKind;
 use json_diff::path::Path;
@@ -55,8 +57,7 @@ fn add_finding(
         coverage.security.push(path.to_string());
     }
 
-    let is_template = applied.is_some_and(|applied| applied.facts.is_partial);
-    if context.site.kind == ChangeKind::Delete && (context.has_scope_from_facts() || is_template) {
+    if is_removed_by_user(reviewed, context, applied) {
         coverage.removed.push(path.to_string());
     }
 
@@ -71,6 +72,28 @@ fn add_finding(
     } else if !applied.is_listed(&path) {
         coverage.unlisted.push(path.to_string());
     }
+}
+
+/// Whether only Old has the value, and the facts say that the service has not set it.
+fn is_removed_by_user(
+    reviewed: &ReviewedResource,
+    context: &SiteContext,
+    applied: Option<&AppliedFacts>,
+) -> bool {
+    if let Some(origin) = applied.and_then(|applied| live_origin(applied, context)) {
+        return origin == LiveOrigin::Applied || reviewed.decision().options.old_is == Some(OldIs::Inputs);
+    }
+
+    let is_template = applied.is_some_and(|applied| applied.facts.is_partial);
+    context.site.kind == ChangeKind::Delete && (context.has_scope_from_facts() || is_template)
+}
+
+/// What is known about a difference, if it is a value that only a live Kubernetes object has.
+pub fn live_origin(applied: &AppliedFacts, context: &SiteContext) -> Option<LiveOrigin> {
+    if context.site.kind != ChangeKind::Delete || context.differences.is_in_text(context.site.path) {
+        return None;
+    }
+    applied.live_origin(Cursor::at(context.documents.old, context.old?))
 }
 
 fn is_risky_to_revert(reviewed: &ReviewedResource, context: &SiteContext, path: &Path) -> bool {

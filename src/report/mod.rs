@@ -24,7 +24,7 @@ mod top_level_keys;
 mod unlisted_keys;
 mod update_body;
 
-pub use coverage::coverage;
+pub use coverage::{coverage, live_origin};
 pub use diagnostics::provider_answers::ProviderAnswers;
 pub use diagnostics::rule_usage::RuleUsage;
 pub use differences::AssessedDifference;

@@ -401,7 +401,7 @@ fn with_fact_rules(
     aligned: &AlignedPair,
     inference: Option<Inference>,
 ) -> Rc<Rules> {
-    let mut of_facts = applied.apply(documents);
+    let mut of_facts = applied.apply(documents, rules);
     if let Some(inference) = inference {
         inference.unsettled.withdraw_from(&mut of_facts);
     }

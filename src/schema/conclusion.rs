@@ -56,7 +56,8 @@ pub struct OpenKeys {
     pub may_lose_data: bool,
 }
 
-/// A key that only the old document has. In a list, it stands for that key of every element.
+/// A key that only the old document has. In a list, it stands for that key of every element. In a live Kubernetes
+/// object, it is one key or one element.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
@@ -163,6 +164,10 @@ words! { (test)
         EmbeddedMismatch = "embedded-mismatch",
         /// Only the new document has the key, and the old one may come from an API that never returns it.
         OnlyInNew = "only-in-new",
+        /// The last-applied annotation of a live Kubernetes object lacks the open key, so a client-side apply keeps it.
+        NeverApplied = "never-applied",
+        /// The facts cover only the metadata of this Kubernetes kind. The path is empty.
+        NoSchema = "no-schema",
     }
 
     /// The change to one key of the new document.

@@ -1,7 +1,14 @@
 // Says where a verdict on two documents comes from, and how to get a more definite one.
 
 import type { Conclusion, Coverage, DiffRow, KeyReasonKind, Prediction } from "../../generated/types.js";
-import { causesOf, isKnownChange, isRespelled, isUnaligned, isUncomparable } from "../../model/conclusion.js";
+import {
+  causesOf,
+  isKnownChange,
+  isRespelled,
+  isUnaligned,
+  isUncomparable,
+  lacksSchema,
+} from "../../model/conclusion.js";
 import { type Difference, diagnosisOf, listedIn } from "../../model/differences.js";
 import { isCleared, isTypeMismatch } from "../../model/labels.js";
 import { isLess } from "../../model/verdict.js";
@@ -72,9 +79,9 @@ export function explanationText(
     candidates && shown.verdict === "likely-replace"
       ? rich`In each of them, ${keysText(shown.paths)} forces replacement.`
       : [],
-    verdictText(shown, basis, coverage, options),
+    needsSchema(conclusion, shown) ? noSchemaText(coverage) : verdictText(shown, basis, coverage, options),
     conversionText(tool, basis),
-    unsetText(coverage?.unset ?? [], basis.source, options),
+    unsetText(coverage, basis.source, options),
   ]);
 }
 
@@ -154,6 +161,13 @@ function mismatchText(
   if (paths.length === 1) return rich`${keysText(paths)} has a type mismatch${effect}.`;
   return rich`${paths.length} keys have type mismatches${effect}.`;
 }
+
+/** The name and namespace of any Kubernetes object are immutable, so a replacement needs no schema. */
+const needsSchema = (conclusion: Conclusion, { action }: Prediction): boolean =>
+  lacksSchema(conclusion) && action === "update";
+
+const noSchemaText = (coverage: Coverage | undefined): RichText =>
+  rich`whyreplace has no schema for this kind. Use ${preview(coverage)} to get a definite verdict.`;
 
 /** States the provider facts behind a verdict, and how to confirm one that is not definite. */
 function verdictText(
@@ -246,12 +260,17 @@ function forcingText(paths: readonly string[], source: string, isManifest: boole
 }
 
 /** Accounts for the keys that provider facts exclude from the comparison. The page lists them below its table. */
-function unsetText(paths: readonly string[], source: string, { surface }: VerdictOptions): RichText {
-  const unset = paths.filter((path) => !PULUMI_KEYS.some((key) => path.endsWith(key)));
+function unsetText(coverage: Coverage | undefined, source: string, { surface }: VerdictOptions): RichText {
+  const unset = (coverage?.unset ?? []).filter((path) => !PULUMI_KEYS.some((key) => path.endsWith(key)));
   if (unset.length === 0) return [];
+
+  // Kubernetes itself does not set the metadata of Helm or Argo CD.
+  const setter = coverage?.isManifest
+    ? "the cluster or a deployment tool sets"
+    : `${source} computes or defaults`;
   if (surface === "page" && unset.length > MAX_NAMED)
-    return rich`New omits ${unset.length} keys that ${source} computes or defaults.`;
-  return rich`New omits ${enumerate(unset, code)}, which ${source} computes or defaults.`;
+    return rich`New omits ${unset.length} keys that ${setter}.`;
+  return rich`New omits ${enumerate(unset, code)}, which ${setter}.`;
 }
 
 function withoutFacts(type: string, options: VerdictOptions): RichText {

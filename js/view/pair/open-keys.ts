@@ -1,7 +1,7 @@
 // Lists the keys that only Old has, and words the one question about them.
 
 import type { Conclusion, OpenKey, ShownValue } from "../../generated/types.js";
-import { conclusionOf } from "../../model/conclusion.js";
+import { conclusionOf, neverApplied } from "../../model/conclusion.js";
 import { openRows } from "../../model/open-keys.js";
 import type { ComparedResource } from "../../model/report.js";
 import { rowsOf } from "../../model/rows.js";
@@ -65,8 +65,9 @@ export function openKeysView(resource: ComparedResource, options: ViewOptions): 
       ? []
       : rich`If you removed ${them}, pass ${optionName("oldIs", options, "inputs")}.`;
 
-  // `--old-is state` covers only top-level keys.
-  if (all.every(({ pattern }) => segmentsOf(pattern).length === 1)) {
+  // `--old-is state` covers only top-level keys, and none that a manifest can set.
+  const isManifest = resource.coverage?.isManifest ?? false;
+  if (!isManifest && all.every(({ pattern }) => segmentsOf(pattern).length === 1)) {
     const ifComputed = rich`If the service sets ${them}, pass ${optionName("oldIs", options, "state")}.`;
     return { heading, keys, question: joinRich([ifComputed, ifRemoved]), rules: [], caveat: [] };
   }
@@ -105,7 +106,18 @@ export function openKeysText(conclusion: Conclusion): RichText {
   return joinRich([
     isNamed ? rich`${patternsText(keys)} ${keys.length === 1 ? "is" : "are"} only in Old.` : [],
     replacementText(conclusion, forcing),
+    neverAppliedText(conclusion, keys),
   ]);
+}
+
+function neverAppliedText(conclusion: Conclusion, keys: readonly OpenKey[]): RichText {
+  const paths = neverApplied(conclusion);
+  const kept = keys.filter((key) => key.paths.every((path) => paths.has(path)));
+  if (kept.length === 0) return [];
+
+  const them = kept.length === 1 ? "it" : "them";
+  const subject = kept.length === keys.length ? [them] : patternsText(kept);
+  return rich`A client-side ${code("kubectl apply")} keeps ${subject}, but Helm or a server-side apply may remove ${them}.`;
 }
 
 function replacementText({ open, expected }: Conclusion, forcing: readonly OpenKey[]): RichText {

@@ -1,7 +1,7 @@
 // The page's single verdict on two documents: a name, its reason and a footnote.
 
 import type { Conclusion, Prediction } from "../../generated/types.js";
-import { conclusionOf } from "../../model/conclusion.js";
+import { conclusionOf, lacksSchema } from "../../model/conclusion.js";
 import { withoutOpenKeys } from "../../model/open-keys.js";
 import type { ComparedResource } from "../../model/report.js";
 import { isLess } from "../../model/verdict.js";
@@ -64,10 +64,12 @@ export function pairSummary(
   const { expected, withRules, inferred } = conclusion;
   const { verdict, coverage } = resource;
   const isLowered = !inferred && expected.verdict !== "rejected" && isLess(verdict.action, expected.action);
+  const source = lacksSchema(conclusion) ? null : (inferred ?? coverage)?.source;
   const premises = [
     (isLowered || withRules !== null || coverage?.hasCostRules) && "your rules",
     inferred !== undefined && "the inferred type",
-    (inferred ?? coverage)?.source ?? "a strict comparison",
+    lacksSchema(conclusion) && "the rules for any object's metadata",
+    source ?? "a strict comparison",
   ];
 
   return {

@@ -4,11 +4,10 @@ import type { Conclusion, PredictedVerdict, Prediction } from "../../generated/t
 import { conclusionOf } from "../../model/conclusion.js";
 import { type Difference, isServerSet } from "../../model/differences.js";
 import { isTypeMismatch } from "../../model/labels.js";
-import { openPaths, settledDifferences, withoutOpenKeys } from "../../model/open-keys.js";
+import { openPatterns, settledDifferences, withoutOpenKeys } from "../../model/open-keys.js";
 import type { ComparedResource } from "../../model/report.js";
 import { rowsOf } from "../../model/rows.js";
 import { ACTION, isLess, ORDER } from "../../model/verdict.js";
-import { withWildcards } from "../../text/path-syntax.js";
 import { pluralize, textFor } from "../../text/strings.js";
 import { PAIR_TOOL_NAMES } from "../../tools/index.js";
 import { joinRich, rich } from "../rich-text.js";
@@ -121,8 +120,8 @@ function outcomes(
 
 /** If the open keys lead to another verdict, `prediction`, that one comes first, with its condition. */
 function ifRemoved(otherwise: OutcomeView, prediction: Prediction, conclusion: Conclusion): OutcomeView {
-  const open = openPaths(conclusion);
-  const keys = [...new Set(prediction.paths.filter((path) => open.has(path)).map(withWildcards))];
+  const patterns = openPatterns(conclusion);
+  const keys = [...new Set(prediction.paths.flatMap((path) => patterns.get(path) ?? []))];
   if (keys.length === 0 || prediction.verdict === otherwise.verdict) return otherwise;
 
   const { verdict, action } = prediction;

@@ -25,6 +25,8 @@ struct KeyedLists<'n> {
     state: RuleState,
     /// Whether the keys are marked as sensitive, or a name suggests that they are.
     has_secret_keys: bool,
+    /// Whether the rule is a provider fact.
+    is_keyed_by_tool: bool,
 }
 
 impl Differences {
@@ -77,8 +79,7 @@ impl Differences {
             }
         }
 
-        let has_moved = (0..).zip(&pairing.new_of_old).any(|(old, new)| new.is_some_and(|new| new != old));
-        Some(has_moved)
+        Some(lists.has_moved(&pairing))
     }
 
     /// Compares a removed element with the one added in its place. They are shown as two differences, with the
@@ -147,6 +148,9 @@ impl<'n> KeyedLists<'n> {
         let list = paths.positional(pairs, base);
         let has_hidden_key = names.iter().any(|name| differences.option_paths.hide_member(&list, name));
 
+        // The list as written has the rule, and `base` is its normalized value.
+        let rule = differences.rule_state(paths.parent(base)).resolved.equality.as_ref();
+
         KeyedLists {
             base,
             names,
@@ -154,6 +158,7 @@ impl<'n> KeyedLists<'n> {
             rules: Rc::clone(differences.rules()),
             state: differences.rule_state(base).clone(),
             has_secret_keys: has_secret_name || has_hidden_key,
+            is_keyed_by_tool: rule.is_some_and(|rule| rule.source.is_some()),
         }
     }
 
@@ -164,6 +169,14 @@ impl<'n> KeyedLists<'n> {
             key_of(&self.rules, document, *element, self.names, &state)
         };
         elements.iter().map(key).collect()
+    }
+
+    /// A changed index explains why a comparison without the user's rule differs. A tool that merges by key sees only the order.
+    fn has_moved(&self, pairing: &Pairing) -> bool {
+        if self.is_keyed_by_tool {
+            return !pairing.new_of_old.iter().flatten().is_sorted();
+        }
+        (0..).zip(&pairing.new_of_old).any(|(old, new)| new.is_some_and(|new| new != old))
     }
 
     fn may_differ(&self, old: NodeId, new: NodeId) -> bool {

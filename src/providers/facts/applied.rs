@@ -3,17 +3,17 @@
 use super::conditions::{ConditionResult, EvaluatedCondition, evaluate};
 use super::conversion::{Mistyped, mistyped};
 use super::exceptions::has_known_condition;
-use super::kubernetes;
+use super::kubernetes::{self, LiveOrigin};
 use super::rules::{schema_rules, values_at};
 use super::stated_type::StatedType;
 use super::table::{Attribute, Trait, TypeFacts};
 use crate::providers::quirks::fold_name;
-use crate::rules::{Cost, Term, Word};
+use crate::rules::{Cost, Rules, Term, Word};
 use crate::schema::{FactLookup, PairTool};
 use crate::syntax::cursor::Cursor;
 use json_diff::json::Document;
 use json_diff::path::{Path, Step};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The facts for two documents.
 pub struct AppliedFacts {
@@ -27,6 +27,8 @@ pub struct AppliedFacts {
     unmatched: BTreeSet<String>,
     /// The patterns of the computed values that New omits from the elements of a forcing set.
     omitted_from_sets: Vec<Path>,
+    /// The values that only a live Kubernetes object has, by their offset in Old.
+    live_origins: BTreeMap<u32, LiveOrigin>,
 }
 
 impl AppliedFacts {
@@ -45,6 +47,7 @@ impl AppliedFacts {
                 is_old_foreign: false,
                 unmatched: BTreeSet::new(),
                 omitted_from_sets: Vec::new(),
+                live_origins: BTreeMap::new(),
             })
         };
         stated
@@ -81,11 +84,19 @@ impl AppliedFacts {
         self.omitted_from_sets.iter().any(|pattern| pattern.contains(path))
     }
 
+    /// What is known about a value of Old, if that is a live Kubernetes object and its manifest omits the value.
+    pub fn live_origin(&self, old: Cursor) -> Option<LiveOrigin> {
+        self.live_origins.get(&old.span().start).copied()
+    }
+
     /// Evaluates the type's conditions and returns its rules. `documents` are the old one, the new one and any remote one.
-    pub fn apply(&mut self, documents: &[&Document]) -> Vec<(Path, Vec<Term>)> {
+    pub fn apply(&mut self, documents: &[&Document], users_rules: &Rules) -> Vec<(Path, Vec<Term>)> {
         let mut rules = Vec::new();
         for root in &self.roots {
-            rules.extend(kubernetes::rules(&self.facts, root, documents));
+            let object = kubernetes::object_facts(&self.facts, root, documents, users_rules);
+            rules.extend(object.rules);
+            self.live_origins.extend(object.origins);
+
             let schema = schema_rules(&self.facts, root, documents);
             rules.extend(schema.rules);
             self.omitted_from_sets.extend(schema.omitted_from_sets);

@@ -15,7 +15,7 @@ import { manifests } from "../../../scripts/real-tools/kubernetes-manifests.mjs"
 
 const read = (path: string) => JSON.parse(readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8"));
 const observations: Observation[] = read("tests/corpus/real-tools/kubernetes.json");
-const judge = judgeWith((old, now) => compare(old, now, { facts }));
+const judge = judgeWith((old, now, rules) => compare(old, now, { facts, rules }));
 
 test("the recording has the current manifests", () => {
   expect(observations.map(({ manifest }) => manifest)).toEqual(JSON.parse(JSON.stringify(manifests)));
@@ -25,6 +25,20 @@ test("every built-in kind of the table is recorded twice", () => {
   const kinds = Object.keys(read("data/providers/kubernetes-api.json").kinds).map((key) => key.split(":")[1]);
   const count = (kind?: string) => observations.filter(({ manifest }) => manifest.kind === kind).length;
   expect(kinds.filter((kind) => count(kind) < 2)).toEqual(["CustomResource"]);
+});
+
+test("an unchanged object is undecided only if it has a value that is no known default", () => {
+  const open = observations.flatMap(({ live, manifest }) =>
+    judge(live, manifest).open.map(({ pattern }) => `${nameOf(manifest)} ${pattern}`),
+  );
+  expect(open).toMatchInlineSnapshot(`
+    [
+      "PersistentVolumeClaim/classless spec.storageClassName",
+      "Ingress/classless spec.ingressClassName",
+      "Pod/pinned metadata.labels",
+      "Pod/pinned metadata.annotations",
+    ]
+  `);
 });
 
 test.each(observations.map((one) => [nameOf(one.manifest), one] as const))(

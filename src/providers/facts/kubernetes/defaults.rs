@@ -33,9 +33,7 @@ pub fn add_defaults(added: &mut AddedValues, kind: &str, object: Field) {
             added.default(names.key("singular"), &format!("\"{}\"", kind.to_ascii_lowercase()));
             added.default(names.key("listKind"), &format!("\"{kind}List\""));
         }
-        "Deployment" | "ReplicaSet" | "StatefulSet" => added.chosen(spec, "replicas"),
         "HorizontalPodAutoscaler" => autoscaler(added, spec),
-        "Ingress" => added.chosen(spec, "ingressClassName"),
         "Job" => job(added, object),
         "LimitRange" => limit_range(added, spec),
         "NetworkPolicy" => {
@@ -74,7 +72,6 @@ fn binding(added: &mut AddedValues, object: Field) {
         has("pv.kubernetes.io/bound-by-controller") || has("pv.kubernetes.io/provisioned-by");
     added.add_if(spec.key("volumeName"), is_bound_for_user);
     added.add_if(spec.key("claimRef"), is_bound_for_user);
-    added.chosen(spec, "storageClassName");
     // The server mirrors each of these fields in the other.
     for (copy, source) in [("dataSource", "dataSourceRef"), ("dataSourceRef", "dataSource")] {
         added.add_if(spec.key(copy), spec.key(source).is_set() && spec.key(source).is_live());
@@ -139,7 +136,6 @@ fn pod(added: &mut AddedValues, object: Field) {
     let is_scheduled = object.live.is_some_and(is_live_object) && added.was_applied("nodeName") != Some(true);
     added.add_if(spec.key("nodeName"), is_scheduled);
     added.add_if(spec.key("preemptionPolicy"), !spec.key("priorityClassName").text().is_empty());
-    added.chosen(spec, "imagePullSecrets");
 
     for toleration in spec.key("tolerations").elements() {
         for taint in ["not-ready", "unreachable"] {
@@ -152,11 +148,13 @@ fn pod(added: &mut AddedValues, object: Field) {
 
     token_volumes(added, spec.key("volumes"));
     let limit_ranger = object.at("metadata.annotations").key("kubernetes.io/limit-ranger").live_text();
-    for container in ["containers", "initContainers"].iter().flat_map(|list| spec.key(list).elements()) {
+    for container in
+        ["containers", "initContainers"].iter().flat_map(|list| spec.key(list).elements_by("name"))
+    {
         token_volumes(added, container.key("volumeMounts"));
         container_resources(added, container, &limit_ranger);
         if spec.key("hostNetwork").manifest.is_some_and(Cursor::is_true) {
-            for port in container.key("ports").elements() {
+            for port in container.key("ports").elements_by("containerPort") {
                 added.copy(port.key("hostPort"), port.key("containerPort"));
             }
         }
@@ -187,7 +185,7 @@ fn container_resources(added: &mut AddedValues, container: Field, limit_ranger: 
 }
 
 fn service(added: &mut AddedValues, spec: Field) {
-    for port in spec.key("ports").elements() {
+    for port in spec.key("ports").elements_by("port") {
         added.copy(port.key("targetPort"), port.key("port"));
     }
     if spec.key("clusterIP").text() == "None" && !spec.key("selector").is_set() {

@@ -3,8 +3,10 @@
 use crate::normalize::quantity_in_base_units;
 use crate::syntax::cursor::Cursor;
 use json_diff::json::NodeKind;
+use json_diff::path::{Literal, Step};
+use json_diff::sort::Gather;
 use serde_json::Value;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
@@ -33,6 +35,38 @@ impl<'d> Field<'d> {
         live.map(|live| Field { live: Some(live), manifest: written.next() }).collect()
     }
 
+    /// The live elements, each with the manifest's element that has the same `key`, or by index if that does not identify them.
+    pub fn elements_by(self, key: &str) -> Vec<Field<'d>> {
+        let Some([live, written]) = self.identities(key) else { return self.elements() };
+        let elements = |list: Option<Cursor<'d>>| list.map(Cursor::elements).unwrap_or_default();
+
+        let partners: BTreeMap<String, Cursor> = written.into_iter().zip(elements(self.manifest)).gather();
+        let pair = |(live, name)| Field { live: Some(live), manifest: partners.get(name).copied() };
+        elements(self.live).zip(&live).map(pair).collect()
+    }
+
+    /// The values of `key` in the live and in the manifest's elements. `None` unless each element has its own.
+    pub fn identities(self, key: &str) -> Option<[Vec<String>; 2]> {
+        let of = |list: Option<Cursor>| {
+            let names: Vec<String> =
+                list?.elements().map(|each| identity(each, Some(key))).collect::<Option<_>>()?;
+            let distinct: BTreeSet<&String> = names.iter().gather();
+            (distinct.len() == names.len()).then_some(names)
+        };
+        Some([of(self.live)?, of(self.manifest)?])
+    }
+
+    /// The live elements, each with the step that selects it: by `key`, or else by index.
+    pub fn steps(self, key: Option<&str>) -> Vec<(Step, Field<'d>)> {
+        let Some(key) = key else { return (0..).map(Step::Index).zip(self.elements()).collect() };
+        let select = |element: Field<'d>| {
+            let name = element.key(key).live?;
+            let literal = name.text().map_or_else(|| Literal::Bare(name.json().to_owned()), Literal::Text);
+            Some((Step::Match(vec![(key.to_owned(), literal)]), element))
+        };
+        self.elements_by(key).into_iter().filter_map(select).collect()
+    }
+
     /// The keys of the live object.
     pub fn keys(self) -> Vec<String> {
         self.live.map(Cursor::members).unwrap_or_default().map(|(key, _)| key).collect()
@@ -56,6 +90,11 @@ impl<'d> Field<'d> {
     pub fn is_set(self) -> bool {
         self.manifest.is_some_and(|value| value.kind() != NodeKind::List || value.has_elements())
     }
+}
+
+/// What identifies an element in a list that is merged: the value of its merge key, or else its own.
+pub fn identity(element: Cursor, merge_key: Option<&str>) -> Option<String> {
+    merge_key.map_or(Some(element), |key| element.get(key))?.written()
 }
 
 /// The live values that the cluster would add to the manifest. No method adds a field that the manifest sets.
@@ -86,31 +125,8 @@ impl AddedValues {
         Some(self.last_applied.as_ref()?.contains(&format!("\"{name}\"")))
     }
 
-    /// Adds the map keys that neither the manifest nor the last applied one has. `kubectl apply` removes only what it has applied.
-    pub fn add_never_applied(&mut self, object: Field) {
-        let last_applied =
-            self.last_applied.as_deref().and_then(|json| serde_json::from_str::<Value>(json).ok());
-        if let Some(applied) = last_applied.filter(Value::is_object)
-            && !object.manifest.is_some_and(is_live_object)
-        {
-            self.add_unapplied_keys(object, &applied);
-        }
-    }
-
-    /// Lists are left as they are, because `kubectl` may replace one whole. Recursion is bounded by the depth of `applied`.
-    fn add_unapplied_keys(&mut self, map: Field, applied: &Value) {
-        for key in map.keys() {
-            let member = map.key(&key);
-            let is_in_manifest =
-                map.manifest.is_some_and(|manifest| manifest.members().any(|(name, _)| name == key));
-            match applied.get(&key) {
-                None if !is_in_manifest => self.add_if(member, true),
-                Some(inner) if member.manifest.is_some_and(Cursor::is_map) => {
-                    self.add_unapplied_keys(member, inner);
-                }
-                _ => {}
-            }
-        }
+    pub fn last_applied(&self) -> Option<Value> {
+        serde_json::from_str(self.last_applied.as_ref()?).ok().filter(Value::is_object)
     }
 
     /// Adds a field, whatever its value.
@@ -137,11 +153,6 @@ impl AddedValues {
             Some(quantity_in_base_units(&written).unwrap_or(written))
         };
         self.add_if(field, source.is_set() && canonical(field.live) == canonical(source.manifest));
-    }
-
-    /// Adds a member that the cluster chooses freely, if the last applied manifest shows that the user did not set it.
-    pub fn chosen(&mut self, parent: Field, name: &str) {
-        self.add_if(parent.key(name), self.was_applied(name) == Some(false));
     }
 }
 

@@ -1,8 +1,7 @@
 //! The metadata that controllers and deployment tools add to any object.
 
-use super::field::{AddedValues, Field, is_live_object};
+use super::field::{AddedValues, Field};
 use crate::syntax::cursor::Cursor;
-use json_diff::path::Path;
 use std::sync::LazyLock;
 
 /// The names of annotations, labels and finalizers that users do not write themselves.
@@ -37,15 +36,6 @@ pub fn add_metadata(added: &mut AddedValues, object: Field) {
     for owner in metadata.key("ownerReferences").elements() {
         added.add_if(owner, is_adopted && owner.key("controller").live.is_some_and(Cursor::is_true));
     }
-}
-
-/// Whether `path` names the finalizers of a live object that does not record its last applied manifest. Any controller can add one.
-pub fn may_be_from_controller(live: Cursor, path: &Path) -> bool {
-    if path.to_string() != "metadata.finalizers" || !is_live_object(live) {
-        return false;
-    }
-
-    AddedValues::new(Field { live: Some(live), manifest: None }).was_applied("finalizers") != Some(true)
 }
 
 /// Whether Pulumi made up the name in an object's `metadata`.

@@ -4,17 +4,22 @@
 
 mod defaults;
 mod field;
+mod live_values;
+mod merging;
 mod metadata;
 
 use super::stated_type::StatedType;
 use super::table::{Attribute, Trait, TypeFacts};
-use crate::rules::Term;
+use crate::rules::{EqualityWord, Rules, Scope, Term, Word};
 use crate::syntax::cursor::Cursor;
 pub use field::is_live_object;
 use field::{AddedValues, Field};
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
-pub use metadata::{is_autonamed, may_be_from_controller};
+pub use live_values::LiveOrigin;
+use live_values::{KeyedList, LiveOnlyValues};
+pub use metadata::is_autonamed;
+use std::collections::BTreeMap;
 
 /// The table's entry for any other kind. It covers only the metadata.
 const CUSTOM_RESOURCE: &str = "kubernetes:apiextensions.k8s.io:CustomResource";
@@ -39,6 +44,11 @@ pub fn fallback(stated: &StatedType) -> Option<&'static str> {
     (stated.is_manifest && !stated.name.ends_with("List")).then_some(CUSTOM_RESOURCE)
 }
 
+/// Whether the facts cover only the metadata, because the table has no entry for the kind.
+pub fn lacks_schema(facts: &TypeFacts) -> bool {
+    facts.name == CUSTOM_RESOURCE
+}
+
 /// The kind of a manifest, unless it is a custom resource, which may reuse the name of a built-in kind.
 pub fn built_in_kind(manifest: Cursor) -> Option<String> {
     manifest
@@ -47,26 +57,65 @@ pub fn built_in_kind(manifest: Cursor) -> Option<String> {
     manifest.text_of("kind")
 }
 
-/// Returns the rules for the objects at `root` of Old, New and any live state. They must precede those of the table.
-pub fn rules(facts: &TypeFacts, root: &Path, documents: &[&Document]) -> Vec<(Path, Vec<Term>)> {
+/// What the values of two objects add to the table's facts.
+#[derive(Default)]
+pub struct ObjectFacts {
+    /// They must precede those of the table.
+    pub rules: Vec<(Path, Vec<Term>)>,
+    /// The values that only a live Old has, by their offset. Empty if New is live too.
+    pub origins: BTreeMap<u32, LiveOrigin>,
+}
+
+/// Returns the facts about the objects at `root` of Old, New and any live state. `users_rules` outrank them.
+pub fn object_facts(
+    facts: &TypeFacts,
+    root: &Path,
+    documents: &[&Document],
+    users_rules: &Rules,
+) -> ObjectFacts {
     if !facts.is_manifest && !facts.source.starts_with(PULUMI) {
-        return Vec::new();
+        return ObjectFacts::default();
     }
+
     let manifest = value_at(documents[1], root);
-    let rules_for = |live: &Document| {
-        let mut writer = ObjectRules { path: root.clone(), rules: Vec::new() };
+    let written_for = |live: &Document| {
+        let mut writer = ObjectRules {
+            path: root.clone(),
+            rules: Vec::new(),
+            is_two_way: documents.len() == 2,
+            live_values: LiveOnlyValues::default(),
+        };
         writer.object(facts, Field { live: value_at(live, root), manifest });
-        writer.rules
+        writer
     };
-    let mut rules = rules_for(documents[0]);
+
+    let ObjectRules { mut rules, live_values, .. } = written_for(documents[0]);
     if let Some(remote) = documents.get(2) {
         // A rule applies to both documents, so it must not hide a value of the other.
-        let mut others = rules_for(remote);
+        let mut others = written_for(remote).rules;
         others.retain(|(path, _)| value_at(documents[0], path).is_none() || has_rule(&rules, path));
         rules.retain(|(path, _)| value_at(remote, path).is_none() && !has_rule(&others, path));
         rules.append(&mut others);
     }
-    rules
+
+    for KeyedList { path, key } in live_values.keyed_lists.values() {
+        let list = Path([&root.0[..], &path.0].concat());
+        if !selects_by_index(users_rules, &list) {
+            rules.push((list, vec![Term::new(Word::Equality(EqualityWord::Keyed), key)]));
+        }
+    }
+    ObjectFacts { rules, origins: live_values.origins }
+}
+
+/// Whether a rule needs the list to be compared by position. The answer about an open element does not.
+fn selects_by_index(rules: &Rules, Path(list): &Path) -> bool {
+    rules.rules().iter().any(|rule| {
+        let pattern = &rule.pattern.0;
+        let leads_to_list =
+            pattern.iter().zip(list).all(|(own, step)| own.covers(step) || !matches!(step, Step::Key(_)));
+        let is_answer = pattern.len() == list.len() + 1 && rule.has(Word::Scope(Scope::Computed));
+        leads_to_list && matches!(pattern.get(list.len()), Some(Step::Index(_))) && !is_answer
+    })
 }
 
 fn has_rule(rules: &[(Path, Vec<Term>)], path: &Path) -> bool {
@@ -85,6 +134,9 @@ struct ObjectRules {
     /// The path of the field that is being visited.
     path: Path,
     rules: Vec<(Path, Vec<Term>)>,
+    /// A remote state is compared by position, and leaves nothing open.
+    is_two_way: bool,
+    live_values: LiveOnlyValues,
 }
 
 impl ObjectRules {
@@ -105,11 +157,16 @@ impl ObjectRules {
     /// Accounts for the values that the API server adds to a manifest, or drops from it.
     fn manifest(&mut self, facts: &TypeFacts, object: Field, added: &mut AddedValues) {
         metadata::add_metadata(added, object);
-        added.add_never_applied(object);
         let kind = facts.name.rsplit(':').next().unwrap_or_default();
-        let is_built_in = facts.name != CUSTOM_RESOURCE || object.manifest.and_then(built_in_kind).is_some();
+        let is_built_in = !lacks_schema(facts) || object.manifest.and_then(built_in_kind).is_some();
         if is_built_in {
             defaults::add_defaults(added, kind, object);
+        }
+
+        let is_only_old_live =
+            object.live.is_some_and(is_live_object) && !object.manifest.is_some_and(is_live_object);
+        if self.is_two_way && is_only_old_live {
+            self.live_values = LiveOnlyValues::find(object, added, !lacks_schema(facts));
         }
 
         // The type implies these fields, so either side may omit them.
@@ -156,8 +213,8 @@ impl ObjectRules {
             let member = Field { live: Some(value), ..field.key(&key) };
             self.below(Step::Key(key), &mut |writer| writer.added(added, member));
         }
-        for (index, element) in (0..).zip(field.elements()) {
-            self.below(Step::Index(index), &mut |writer| writer.added(added, element));
+        for (step, element) in field.steps(self.live_values.key_of(field)) {
+            self.below(step, &mut |writer| writer.added(added, element));
         }
     }
 
@@ -188,8 +245,8 @@ impl ObjectRules {
             }
         }
 
-        for (index, element) in (0..).zip(field.elements()) {
-            self.below(Step::Index(index), &mut |writer| writer.dropped(attribute, element));
+        for (step, element) in field.steps(self.live_values.key_of(field)) {
+            self.below(step, &mut |writer| writer.dropped(attribute, element));
         }
     }
 
