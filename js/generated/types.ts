@@ -1065,7 +1065,8 @@ export type OldIs = "inputs" | "state";
 export type OldObjectFate = "deleted" | "deregistered" | "kept";
 
 /**
- * A key that only the old document has. In a list, it stands for that key of every element.
+ * A key that only the old document has. In a list, it stands for that key of every element. In a live Kubernetes
+ * object, it is one key or one element.
  */
 export type OpenKey = { 
 /**
