@@ -194,7 +194,11 @@ impl ReviewedResource {
         // A fragment without a type still gets the entries that apply to every type.
         let resource_type = self.decision().options.r#type.as_deref().filter(|name| !name.is_empty());
         self.cache.knowledge.get_or_init(|| {
-            ResourceKnowledge::new(resource_type.unwrap_or("unknown_resource"), self.documents.old_side())
+            ResourceKnowledge::new(
+                resource_type.unwrap_or("unknown_resource"),
+                self.documents.pair(),
+                self.documents.gaps.as_deref(),
+            )
         })
     }
 

@@ -130,7 +130,7 @@ fn each_advice_example_finds_its_entry() {
         let pairs = documents(entry.example_texts());
         let (found, paths) = diff::find(pairs.documents(PairId::MAIN), Dialect::Json, ListMode::Positions);
         let path = &paths.path(&pairs, found.sites[0].path);
-        let knowledge = ResourceKnowledge::new(entry.example_type(), pairs.documents(PairId::MAIN));
+        let knowledge = ResourceKnowledge::new(entry.example_type(), pairs.documents(PairId::MAIN), None);
         let facts = [
             knowledge.externally_managed(path),
             knowledge.not_read_back(path),
@@ -152,7 +152,7 @@ fn each_advice_example_finds_its_entry() {
 #[test]
 fn lookups_follow_pulumi_names_and_conditions() {
     let knowledge = |r#type, text: &str| {
-        ResourceKnowledge::new(r#type, documents([text.into(), text.into()]).documents(PairId::MAIN))
+        ResourceKnowledge::new(r#type, documents([text.into(), text.into()]).documents(PairId::MAIN), None)
     };
     let path = |text| Path::parse(text, PathSyntax::Own).unwrap();
     let has_trap = |r#type, text| knowledge(r#type, text).trap(&path("securityGroups[0]")).is_some();

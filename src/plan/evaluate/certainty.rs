@@ -1,6 +1,6 @@
 //! Decides whether a planned action is certain.
 
-use crate::diff::decide::ResourceDecision;
+use crate::diff::decide::{ResourceDecision, SiteDecision};
 use crate::model::{ATTRIBUTES, Plan, ResourceChange};
 use crate::schema::{Action, Certainty, Classification, Counts};
 use json_diff::path::Path;
@@ -48,7 +48,7 @@ fn has_known_reason(change: &ResourceChange, decision: &ResourceDecision) -> boo
 
     let forcing = innermost(&decision.plan_metadata.replace_paths);
     let mut awaits_value = false;
-    for (site, context) in decision.contexts(|site| site.is_finding()) {
+    for (site, context) in decision.contexts(SiteDecision::is_finding) {
         let path = context.path();
         let is_unknown = site.classification == Classification::Unknown;
         if !is_unknown && (forcing.is_empty() || forcing.meet(&path)) {

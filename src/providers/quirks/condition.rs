@@ -44,9 +44,10 @@ fn is_hidden(side: ResourceSide, path: &Path, rest: &str) -> bool {
     let document = side.document;
     let child = |step: Step| Path([&path.0[..], &[step]].concat());
     match document.kind(node) {
-        NodeKind::List => {
-            (0..document.len(node)).any(|index| is_hidden(side, &child(Step::Index(index as i64)), rest))
-        }
+        NodeKind::List => document
+            .elements(node)
+            .zip(0..)
+            .any(|(_, index)| is_hidden(side, &child(Step::Index(index)), rest)),
         NodeKind::Map => {
             let (name, rest) = rest.split_once('.').unwrap_or((rest, ""));
             let mut keys = document.members(node).map(|member| document.text(member.key));

@@ -4,7 +4,7 @@ use super::fact::{AttributeFact, Conflict};
 use super::index::facts_for;
 use super::names::attribute_names;
 use super::scope::{AwsScope, GoogleScope};
-use crate::model::ResourceSide;
+use crate::model::{Gaps, ResourceSide};
 use crate::rules::{EqualityWord, has_equality};
 use json_diff::diff::DocumentRefs;
 use json_diff::path::Path;
@@ -19,8 +19,8 @@ pub struct ResourceKnowledge {
 
 impl ResourceKnowledge {
     /// Leaves out the entries with an exception that the input hides.
-    pub fn new(resource_type: &str, old: ResourceSide) -> ResourceKnowledge {
-        let documents = DocumentRefs { old: old.document, new: old.other };
+    pub fn new(resource_type: &str, documents: DocumentRefs, gaps: Option<&Gaps>) -> ResourceKnowledge {
+        let old = ResourceSide { document: documents.old, other: documents.new, gaps };
         let facts = select(resource_type, &|fact| fact.applies_to(documents) && !fact.unless.are_hidden(old));
         ResourceKnowledge { facts, ..ResourceKnowledge::default() }
     }
