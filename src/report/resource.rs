@@ -15,6 +15,7 @@ use crate::schema::{
 };
 use crate::secret_names::NameKind;
 use crate::secrets::SecretTexts;
+use json_diff::diff::GAP;
 use json_diff::path::Path;
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -183,7 +184,8 @@ impl ReviewedResource {
             path.contains(&context.path()) && self.explained.masking.unrevealed_reason(&context).is_some()
         });
         let document = &self.documents.old;
-        let node = path.find(document);
+        // An added element has a gap on the old side.
+        let node = path.find(document).filter(|node| document.raw(*node) != GAP);
         let is_secret = |node| self.explained.masking.hides(document, node, path);
         (!is_masked && !node.is_some_and(is_secret))
             .then(|| node.map_or_else(|| "null".to_owned(), |node| document.raw(node).to_owned()))

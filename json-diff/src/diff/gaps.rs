@@ -7,6 +7,8 @@ use super::{DocumentRefs, NodePair, PairedElement};
 use crate::json::{Document, NodeId};
 
 /// The JSON of an element that is not printed, if there is one at that index at all.
+///
+/// It starts with [`HIDDEN`](super::HIDDEN), so it counts as a hidden value and never reaches any output.
 pub const GAP: &str = "\"\u{fdd0}gap\"";
 
 fn has_gaps(document: &Document, list: NodeId) -> bool {

@@ -274,3 +274,8 @@ test("a changed provider is the first probable cause", () => {
   )?.because;
   expect(because?.map(({ path }) => path)).toEqual(["provider", "size"]);
 });
+
+test("the undo of an element that is added after a gap removes it", () => {
+  const plan = review(block("+-", "replace", '  ~ hops: [\n      + [2]: "c"\n    ]'));
+  expect(plan.resources[0]?.fixes[0]?.text).toMatchInlineSnapshot(`"Remove the new elements from \`hops\`."`);
+});
