@@ -19,6 +19,7 @@ export interface FieldSource {
   assessed?: Assessment;
   analysis?: AnalysisRow | undefined;
   mainFindings?: Finding[] | undefined;
+  advice?: Advice[] | undefined;
   format: Format;
   stack?: Stack | undefined;
   /** The options, for a pair of documents. */
@@ -49,8 +50,11 @@ export const groupingKeys = (resource: Resource): GroupingKeys | null =>
   isLive(resource) ? analysisOf(sourceOf(resource))[1] : null;
 
 /** Returns the fixes of a live resource as the core's structured data. */
-export const adviceOf = (resource: Resource): Advice[] =>
-  handleOf(resource).use((held) => held.fixes(resource.id)) as Advice[];
+export function adviceOf(resource: Resource): Advice[] {
+  const source = sourceOf(resource);
+  source.advice ??= source.handle.use((held) => held.fixes(source.id)) as Advice[];
+  return source.advice;
+}
 
 /** Returns a resource's findings, perhaps without those that are consequences of another change. */
 export function mainFindings(resource: Resource): Finding[] {
@@ -68,6 +72,7 @@ export function releaseFields(resource: Resource): void {
   source.cache = undefined;
   source.analysis = undefined;
   source.mainFindings = undefined;
+  source.advice = undefined;
   source.handle.use((held) => held.release(source.id));
 }
 

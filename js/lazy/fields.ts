@@ -3,7 +3,7 @@
 import { fixOf } from "../advice/index.js";
 import { type Assessment, assessmentOf } from "../bridge/assessments.js";
 import { unwrapSecrets } from "../bridge/live-values.js";
-import { analysisOf, type FieldSource, SOURCE, sourceOf } from "../bridge/source.js";
+import { adviceOf, analysisOf, type FieldSource, SOURCE, sourceOf } from "../bridge/source.js";
 import { typeWarnings } from "../bridge/type-rules.js";
 import { aliasAffects, aliasDiagnostics, aliasFindings } from "../compat/aliases.js";
 import { FIELDS_TOGETHER, SEPARATE_FIELDS } from "../generated/plan-fields.js";
@@ -47,8 +47,7 @@ const LAZY = {
     const affects = handle.use((held) => held.affects(id)) as Affects;
     return affects.total === 0 ? NO_AFFECTS : aliasAffects(affects);
   },
-  fixes: ({ handle, id, stack }) =>
-    (handle.use((held) => held.fixes(id)) as Advice[]).map((fix) => fixOf(fix, stack)),
+  fixes: ({ stack }, resource) => adviceOf(resource as Resource).map((fix) => fixOf(fix, stack)),
   causes({ handle }): PlanCause[] {
     const [causes, advice] = handle.use((held) => held.causes()) as [string, Advice[][]];
     // This advice has no snippets, so it needs no tool.
