@@ -140,6 +140,10 @@ export interface TopLevelKey {
 export interface PairKeys {
   statedType: string | null;
   oldRoot: string;
+  newRoot: string;
+  isMerged: boolean;
+  hasConvertedKeys: boolean;
+  wrapper: string;
   keys: TopLevelKey[];
 }
 

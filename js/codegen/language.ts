@@ -18,8 +18,10 @@ export interface Language {
   test: string;
   /** The import of each name that may be needed. */
   imports: Readonly<Record<string, string>>;
-  /** How to add `diff` to a provider. */
-  usage: string;
+  /** The header's lines on how a provider calls the module. */
+  usage: readonly string[];
+  /** The name of Pulumi's resource option. */
+  secretOutputs: string;
   /** The code for two fields of the result. */
   stables: Readonly<Record<"some" | "none", string>>;
   deletesFirst: Readonly<Record<"unique" | "always" | "never", string>>;

@@ -2,10 +2,12 @@
 
 import type { TypeRules } from "../bridge/rules.js";
 import { factRulesOf, optionsOf, topLevelKeysOf } from "../bridge/source.js";
+import type { ProviderFacts } from "../facts/lookup.js";
 import type { Options, RuleSet } from "../model/options.js";
 import type { Comparison } from "../model/report.js";
 import { checkedRules, rulesFor, type WrittenRule } from "./rules.js";
 import { type Differing, differingIn } from "./sample.js";
+import { NO_WRAPPERS, type Wrappers, withUnwrappedRules, wrappersOf } from "./wrappers.js";
 
 export interface Material {
   rules: WrittenRule[];
@@ -16,13 +18,10 @@ export interface Material {
   differing: Differing[];
   /** The keys that Pulumi adds and `diff` drops, because no rule names them. */
   engineKeys: string[];
-  /** The member of a wrapped Old that was compared. May be empty. */
-  oldRoot: string;
-  /** How else the documents were brought to one shape. The generated code does not do that. */
-  alignments: string[];
+  wrappers: Wrappers;
+  /** Whether the core renamed or moved keys of Old before it compared them. The generated code does not. */
+  hasConvertedKeys: boolean;
 }
-
-const ALIGNMENT_CODES: readonly string[] = ["shapes-aligned", "wrapper-skipped", "keys-respelled"];
 
 /** As in src/conclusion/differences.rs. */
 const ENGINE_KEYS = ["__defaults", "__internal", "__provider"];
@@ -46,35 +45,37 @@ export function materialOf(rules: RuleSet | string | Uint8Array, comparison?: Co
       factSource: null,
       differing: [],
       engineKeys,
-      oldRoot: "",
-      alignments: [],
+      wrappers: NO_WRAPPERS,
+      hasConvertedKeys: false,
     };
   }
   const { oldIs, dialect, ignoreChanges, replaceOnChanges, deleteBeforeReplace, facts } =
     optionsOf(comparison);
   const options = { oldIs, dialect, ignoreChanges, replaceOnChanges, deleteBeforeReplace };
-  const decided = comparison.decide({ ...options, type: comparison.type || undefined, rules, facts });
+  const type = comparison.type || undefined;
+  const decided = comparison.decide({ ...options, type, rules, facts: facts && withoutInference(facts) });
   try {
     // Facts yield to rules, so which of them apply depends on the rules given here.
     const factRules = factRulesOf(decided);
+    const keys = topLevelKeysOf(decided);
+    const wrappers = wrappersOf(keys);
+    const applicable = rulesFor(types, comparison.type, [...serverFieldRules(decided), ...factRules]);
     return {
-      rules: rulesFor(types, comparison.type, [...serverFieldRules(decided), ...factRules]),
+      rules: withUnwrappedRules(applicable, wrappers),
       options,
       factSource: factRules.length > 0 ? decided.coverage.source : null,
       differing: differingIn(comparison, decided),
       engineKeys: unnamedEngineKeys(rulesFor(types, comparison.type, [])),
-      oldRoot: topLevelKeysOf(decided).oldRoot,
-      alignments: alignmentsOf(decided),
+      wrappers,
+      hasConvertedKeys: keys.hasConvertedKeys,
     };
   } finally {
     decided.dispose();
   }
 }
 
-function alignmentsOf({ diagnostics }: Comparison): string[] {
-  const notes = diagnostics.filter(({ code }) => ALIGNMENT_CODES.includes(code));
-  return notes.map(({ document, message }) => `${document === "new" ? "New" : "Old"}: ${message}`);
-}
+/** Generated code assumes no inferred type. The types that fit the keys still mask values. */
+const withoutInference = ({ fittingTypes: _inferred, ...facts }: ProviderFacts): ProviderFacts => facts;
 
 /** Returns the rules with which the core ignored the server-set fields of Kubernetes manifests. */
 function serverFieldRules({ findings }: Comparison): TypeRules["rules"] {

@@ -9,11 +9,12 @@ import { TYPESCRIPT } from "./typescript/index.js";
 
 /**
  * Generates a Python module that implements the rules, for use in a Pulumi dynamic provider.
- * `diff(id, olds, news)` returns the provider's `DiffResult`. `normalize(props)` converts properties to
- * canonical form, and `changed(old, new)` lists those that still differ. The module requires Python 3.9, and
- * only `diff` requires Pulumi.
+ * `outputs(inputs, response)` and `refreshed(olds, response)` build the resource's state, and
+ * `diff(id, olds, news)` returns the provider's `DiffResult`. `inputs_in(olds, news)` selects the part of the
+ * state that is compared, `normalize(props)` converts properties to canonical form, and `changed(old, new)`
+ * lists those that still differ. The module requires Python 3.9, and only `diff` requires Pulumi.
  *
- * The comparison's resource type selects the rules, its options and provider facts apply, and its
+ * The comparison's resource type selects the rules, its options, wrappers and provider facts apply, and its
  * non-sensitive differences become a test. The header lists unsupported rules, which never hide a change.
  *
  * ```js

@@ -1,9 +1,11 @@
 // Converts rules to a language-independent tree, in which each path has at most one node.
 
 import { segmentsOf } from "../text/path-syntax.js";
+import { callOf, type Language } from "./language.js";
+import type { Material } from "./material.js";
 import { isExpressible, isOrder, type Surroundings } from "./obstacles.js";
-import { ANY, ELEMENT, isKey, type PatternStep, SOME_ELEMENTS, SOME_KEYS } from "./pattern.js";
-import { isOneOf, type PatternRule, type Term } from "./terms.js";
+import { ANY, ELEMENT, isKey, optionStepsOf, type PatternStep, SOME_ELEMENTS, SOME_KEYS } from "./pattern.js";
+import { isOneOf, optionTerm, type PatternRule, patternRule, type Term } from "./terms.js";
 
 export type Cost = "mutable" | "immutable" | "increase-only" | "decrease-only";
 
@@ -61,12 +63,22 @@ const UNORDERED = "its values are not ordered, so a change in either direction r
 const isSize = isOneOf("quantity", "byte-size", "size-unit");
 const hasOwnOrder = isOneOf("duration", "iso8601-duration", "timestamp", "time-of-day", "semver");
 
-/** Plans a normalizer from the keywords that the language supports. */
-export function planOf(rules: readonly PatternRule[], hasFunction: (term: Term) => boolean): NormalizerPlan {
-  const planner = new Planner(hasFunction);
-  const open = rules.map((rule): OpenRule => ({ rule, ahead: rule.steps, isPartial: false }));
+/** Plans the rules, and the options that take paths, from the keywords that the language supports. */
+export function planFor(language: Language, { rules, options }: Material): NormalizerPlan {
+  const patterns = rules.map(patternRule);
+  const invalid: Omission[] = [];
+  for (const name of ["ignoreChanges", "replaceOnChanges"] as const) {
+    for (const path of options[name] ?? []) {
+      const [steps, terms] = [optionStepsOf(path), [optionTerm(name)]];
+      if (steps === null) invalid.push({ path, terms, steps: [], instead: "has no effect" });
+      else patterns.push({ path, terms, steps });
+    }
+  }
+
+  const planner = new Planner((term) => callOf(language, term) !== null);
+  const open = patterns.map((rule): OpenRule => ({ rule, ahead: rule.steps, isPartial: false }));
   const root = planner.nodeOf(open, { last: null, isInKeyedElement: false, inheritedCost: null });
-  return { root, omissions: [...planner.omissions.values()] };
+  return { root, omissions: [...planner.omissions.values(), ...invalid] };
 }
 
 /** Builds the tree, and records the keywords that it omits. */

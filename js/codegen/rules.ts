@@ -60,7 +60,7 @@ function onlyType(types: readonly TypeRules[]): string {
 }
 
 /** Orders patterns by their first more specific segment. Ties keep source order. */
-function bySpecificity(a: WrittenRule, b: WrittenRule): number {
+export function bySpecificity(a: WrittenRule, b: WrittenRule): number {
   const [one, other] = [ranks(a), ranks(b)];
   return one < other ? -1 : Number(one > other);
 }

@@ -49,17 +49,31 @@ export function treeTable(
   const { features } = writer;
   if (features.has("set") || features.has("keyed")) features.add("order");
   if (features.has("direction") || features.has("innerCost")) features.add("values");
+  addStateFeatures(features);
+
   const inherited = INHERITED.filter((name) => name === "cost" || features.has(name)).map(language.field);
   const slots = {
     TABLE: indented(language, table),
     INHERITED: indented(language, valueCode(language, inherited)),
+    EXCUSES: [...writer.excuses].sort().join(", "),
   };
   return { features, slots, constants: [] };
+}
+
+/** Adds what the functions that write and narrow a state need for a tree's keywords. */
+function addStateFeatures(features: Set<Feature>): void {
+  const hasAny = (...names: Feature[]) => names.some((name) => features.has(name));
+  if (hasAny("computedScope", "writeOnly")) features.add("excuses");
+  if (hasAny("writeOnly", "oneOrMany", "ignoreKeyCase")) features.add("namesByRule");
+  if (hasAny("pulumi")) features.add("nullUnset");
+  if (hasAny("order", "nullUnset")) features.add("arrangesNews");
 }
 
 /** Renders the nodes of a tree, and records the features that they need. */
 class TreeWriter {
   readonly features = new Set<Feature>(["tree"]);
+  /** The functions for `computed` and `write-only`, as far as the rules use them. */
+  readonly excuses = new Set<string>();
   readonly #language: Language;
   readonly #isPulumi: boolean;
   readonly #hasUnique: boolean;
@@ -160,6 +174,11 @@ class TreeWriter {
 
     if (scope.some(isIgnore)) this.features.add("ignore");
     if (scope.some(isOneOf("computed"))) this.features.add("computedScope");
+    if (scope.some(isOneOf("write-only"))) this.features.add("writeOnly");
+    if (optional && scope.some(isOneOf("computed"))) this.features.add("nullUnset");
+    for (const term of scope.filter(isOneOf("computed", "write-only"))) {
+      this.excuses.add(callOf(this.#language, term) ?? "");
+    }
     if (above.isElement && tests.length > 0) this.features.add("itemScope");
   }
 
@@ -214,10 +233,15 @@ function isSimple(node: RuleNode): boolean {
   const { cost, scope, equality, options } = node;
   const needsWalk = (term: Term) =>
     isRelation(term) || isAbsence(term) || isReshaping(term) || term.name === "keyed";
-  const isPositional = !equality.some(isOrder) && !scope?.some(isOneOf("computed"));
+
+  // Only a tree tells the removal of a computed input from an edit, or from a key inside a JSON string.
+  const canReplace = (cost ?? "mutable") !== "mutable" || options.length > 0;
+  const isComputed = scope?.some(isOneOf("computed")) === true;
+  if (isComputed && (canReplace || equality.some(isOneOf("json")))) return false;
+
   return (
     isLeaf(node) &&
-    (isPositional || !cost?.endsWith("-only")) &&
+    !(equality.some(isOrder) && cost?.endsWith("-only")) &&
     (scope ?? []).every((term) => isIgnore(term) || isOneOf("computed", "ignore-remote")(term)) &&
     !equality.some(needsWalk) &&
     !options.some(isOneOf("ignoreChanges"))
@@ -244,18 +268,26 @@ export function flatTable(language: Language, root: RuleNode, hasUnique: boolean
   ];
 
   const features = new Set<Feature>();
-  const addList = (name: string, feature: Feature, has: NodeTest) => {
+  const addList = (name: string, feature: Feature, has: NodeTest, note?: string) => {
     const names = namesWith(has);
     if (names.length === 0) return;
     features.add(feature);
+    if (note !== undefined) constants.push(`${language.comment} ${note}`);
     constants.push(list(name, names));
   };
   addList("INCREASE_ONLY", "increase", ({ cost }) => cost === "increase-only");
   addList("DECREASE_ONLY", "decrease", ({ cost }) => cost === "decrease-only");
   addList("UNIQUE", "unique", ({ flags }) => hasUnique && flags?.some(isOneOf("unique")));
   addList("STABLE", "stable", ({ flags }) => flags?.some(isOneOf("stable")));
-  addList("SET_BY_SERVICE", "computed", ({ scope }) => scope?.some(isOneOf("computed")));
   addList("IGNORED", "ignore", ({ scope }) => scope?.some(isIgnore));
+  addList("UNORDERED", "flatSet", ({ equality }) => equality.some(isOrder));
+  addList(
+    "SET_BY_SERVICE",
+    "computed",
+    ({ scope }) => scope?.some(isOneOf("computed")),
+    "Only for a state that outputs() did not write.",
+  );
+  if (features.has("flatSet")) features.add("arrangesNews");
 
   const forms = [...root.keys].flatMap(([name, { equality }]) => {
     const sortedLast = [...equality.filter((term) => !isOrder(term)), ...equality.filter(isOrder)];

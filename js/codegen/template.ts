@@ -1,6 +1,7 @@
 // Expands source templates, so that generated code has only the lines that its rules need.
 //
-// A line that ends in conditions, such as `  @order @!set`, is kept only if they all hold. `$NAME` is a slot.
+// A line that ends in conditions, such as `  @order @!set`, is kept only if they all hold. So is the text in
+// `{{order,!set:text}}`. `$NAME` is a slot.
 
 /** A feature that a module's rules or options require. */
 export type Feature =
@@ -28,7 +29,26 @@ export type Feature =
   /** A cost below a top-level property. */
   | "innerCost"
   /** A cost that depends on the values. */
-  | "values";
+  | "values"
+  /** The keyword `write-only`, and that or `computed` in a tree. */
+  | "writeOnly"
+  | "excuses"
+  /** A keyword that decides how `_inputKeys` records a value. */
+  | "namesByRule"
+  /** A rule under which an input that is null counts as not set. */
+  | "nullUnset"
+  /** A flat module's list of unordered properties. */
+  | "flatSet"
+  /** The new inputs must be arranged before they can narrow a state. */
+  | "arrangesNews"
+  /** A wrapper around the inputs, the response, or either. */
+  | "inputWrapper"
+  | "responseWrapper"
+  | "wrapper"
+  /** All keys beside the wrapper belong to the resource. */
+  | "merged"
+  /** The documents of the generated test are equivalent. */
+  | "equalSample";
 
 /** The fields of a generated rule. */
 export type RuleField =
@@ -57,12 +77,18 @@ export type RuleField =
 
 export type Slots = Readonly<Record<string, string>>;
 
+const LINE = /^(.*?)(?: {2}(@!?\w+(?: @!?\w+)*))?$/;
+const INLINE = /\{\{([!\w,]+):(.*?)\}\}(?!\})/g;
+
 /** Slots are filled last and once, so their content is never read as a template. */
 export function expand(template: string, features: ReadonlySet<string>, slots: Slots): string {
+  const holds = (conditions: string) =>
+    [...conditions.matchAll(/(!?)(\w+)/g)].every(([, not, name = ""]) => features.has(name) === (not === ""));
+
   const lines = template.split("\n").flatMap((line) => {
-    const [, code = "", conditions = ""] = /^(.*?)(?: {2}(@!?\w+(?: @!?\w+)*))?$/.exec(line) ?? [];
-    const holds = ([, not, name = ""]: RegExpMatchArray) => features.has(name) === (not === "");
-    return [...conditions.matchAll(/@(!?)(\w+)/g)].every(holds) ? code : [];
+    const [, code = "", conditions = ""] = LINE.exec(line) ?? [];
+    if (!holds(conditions)) return [];
+    return code.replace(INLINE, (_, own: string, text: string) => (holds(own) ? text : ""));
   });
   return lines
     .join("\n")

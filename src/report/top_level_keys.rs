@@ -6,10 +6,8 @@ use crate::diff::decide::SiteDecision;
 use crate::explain::may_have_state_secrets;
 use crate::syntax::cursor::Cursor;
 use indexmap::IndexSet;
-use json_diff::diff::PathId;
-use json_diff::json::NodeKind;
+use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
-use json_diff::path_set::ReachedStep;
 use json_diff::pulumi_value;
 use serde::Serialize;
 use std::collections::BTreeSet;
@@ -25,8 +23,15 @@ const MAX_VALUE_BYTES: usize = 120;
 pub struct PairKeys {
     /// The type that the documents themselves state.
     stated_type: Option<String>,
-    /// The member of Old that is compared. Empty unless Old is wrapped.
+    /// The members of Old and of New that are compared. Each is empty unless that document was unwrapped.
     old_root: String,
+    new_root: String,
+    /// Whether all keys beside such a member are compared too.
+    is_merged: bool,
+    /// Whether keys of Old were renamed or moved, apart from unwrapping.
+    has_converted_keys: bool,
+    /// The key under which both documents have the resource. If there is one, `keys` also has its members.
+    wrapper: String,
     keys: Vec<TopLevelKey>,
 }
 
@@ -60,7 +65,7 @@ struct UnchangedMember {
 }
 
 redact_fields! {
-    PairKeys: stated_type old_root keys;
+    PairKeys: stated_type old_root new_root is_merged has_converted_keys wrapper keys;
     TopLevelKey: path is_in_old is_in_new is_unchanged value cost size is_list match_keys unchanged;
     UnchangedMember: path value;
 }
@@ -69,53 +74,92 @@ impl ReviewedPair {
     /// The keys after unwrapping, in document order.
     pub fn top_level_keys(&self) -> PairKeys {
         let reviewed = self.resource();
-        let [old, new] = [&reviewed.documents.old, &reviewed.documents.new].map(|side| {
-            if side.kind(side.root()) != NodeKind::Map || pulumi_value::is_special(side, side.root()) {
-                return IndexSet::new();
-            }
-            side.members(side.root()).take(MAX_KEYS).map(|member| side.text(member.key)).collect()
-        });
-        let differing = || reviewed.decision().contexts(SiteDecision::is_difference);
-        let changed: IndexSet<String> = differing().map(|(_, context)| context.property()).collect();
-        let changed_members: BTreeSet<Path> =
-            differing().map(|(_, context)| member_of(&context.path())).collect();
+        let differing: Vec<Path> = reviewed
+            .decision()
+            .contexts(SiteDecision::is_difference)
+            .map(|(_, context)| context.path())
+            .collect();
 
-        let describe = |name: &String| {
-            let path = Path(vec![Step::Key(name.clone())]);
-            let (is_in_old, is_in_new) = (old.contains(name), new.contains(name));
-            // A difference without a property covers the whole document.
-            let is_unchanged = is_in_old && is_in_new && !changed.contains(name) && !changed.contains("");
-            let value = if is_unchanged { unmasked_value(&reviewed, &path) } else { None };
-            let collections = visible_collections(&reviewed, &path);
-            let members = collections.map(|both| shared_members(&reviewed, &path, both)).unwrap_or_default();
-            let unchanged = members.into_iter().filter(|member| !changed_members.contains(member));
-            TopLevelKey {
-                size: collections.map(|[_, new]| new.elements().len().max(new.members().len()) as u32),
-                is_list: collections.is_some_and(|[_, new]| new.kind() == NodeKind::List),
-                match_keys: collections.map(match_keys).unwrap_or_default(),
-                unchanged: unchanged.map(|member| unchanged_member(&reviewed, &member)).collect(),
-                path: path.to_string(),
-                is_in_old,
-                is_in_new,
-                is_unchanged,
-                value,
-                cost: users_cost(&reviewed, name),
-            }
-        };
-        let stated_type = self.aligned().stated.as_ref().map(|stated| stated.name.clone());
+        let mut keys = keys_in(&reviewed, &Path::default(), &differing);
+        let wrapper = shared_wrapper(&reviewed);
+        if let Some(wrapper) = &wrapper {
+            keys.extend(keys_in(&reviewed, wrapper, &differing));
+        }
+
+        let aligned = self.aligned();
         PairKeys {
-            stated_type,
-            old_root: self.aligned().old_root.to_string(),
-            keys: new.union(&old).map(describe).collect(),
+            stated_type: aligned.stated.as_ref().map(|stated| stated.name.clone()),
+            old_root: aligned.old_root.to_string(),
+            new_root: aligned.new_root.to_string(),
+            is_merged: aligned.is_merged,
+            has_converted_keys: aligned.has_converted_keys,
+            wrapper: wrapper.unwrap_or_default().to_string(),
+            keys,
         }
     }
 }
 
-/// The member of a top-level object, or of a top-level list's elements, that contains a path.
-fn member_of(path: &Path) -> Path {
+/// The only key that both documents have, if it holds an object with at least as many keys as New itself has.
+fn shared_wrapper(reviewed: &ReviewedResource) -> Option<Path> {
+    let [old_names, new_names] = names_at(reviewed, &Path::default());
+    let mut shared = new_names.intersection(&old_names);
+    let (Some(name), None) = (shared.next(), shared.next()) else { return None };
+
+    let path = Path(vec![Step::Key(name.clone())]);
+    let [old, new] = visible_collections(reviewed, &path)?;
+    let is_wrapper = old.is_map() && new.is_map() && new.members().len() >= new_names.len();
+    is_wrapper.then_some(path)
+}
+
+/// The keys of the old and the new object at a path.
+fn names_at(reviewed: &ReviewedResource, path: &Path) -> [IndexSet<String>; 2] {
+    let names = |side: &Document| match path.find(side) {
+        Some(node) if side.kind(node) == NodeKind::Map && !pulumi_value::is_special(side, node) => {
+            side.members(node).take(MAX_KEYS).map(|member| side.text(member.key)).collect()
+        }
+        _ => IndexSet::new(),
+    };
+    [names(&reviewed.documents.old), names(&reviewed.documents.new)]
+}
+
+/// Describes the keys of the objects at `parent`. `differing` has the paths of all differences.
+fn keys_in(reviewed: &ReviewedResource, parent: &Path, differing: &[Path]) -> Vec<TopLevelKey> {
+    let depth = parent.0.len();
+    let start = |path: &Path| Path(path.0.iter().take(depth + 1).cloned().collect());
+    let changed: BTreeSet<Path> = differing.iter().map(start).collect();
+    let changed_members: BTreeSet<Path> = differing.iter().map(|path| member_of(path, depth)).collect();
+
+    let [old, new] = names_at(reviewed, parent);
+    let describe = |name: &String| {
+        let path = Path([&parent.0[..], &[Step::Key(name.clone())]].concat());
+        let (is_in_old, is_in_new) = (old.contains(name), new.contains(name));
+        // A difference at the parent covers all of its keys.
+        let is_unchanged = is_in_old && is_in_new && !changed.contains(&path) && !changed.contains(parent);
+        let value = if is_unchanged { unmasked_value(reviewed, &path) } else { None };
+        let collections = visible_collections(reviewed, &path);
+        let members = collections.map(|both| shared_members(reviewed, &path, both)).unwrap_or_default();
+        let unchanged = members.into_iter().filter(|member| !changed_members.contains(member));
+        TopLevelKey {
+            size: collections.map(|[_, new]| new.elements().len().max(new.members().len()) as u32),
+            is_list: collections.is_some_and(|[_, new]| new.kind() == NodeKind::List),
+            match_keys: collections.map(match_keys).unwrap_or_default(),
+            unchanged: unchanged.map(|member| unchanged_member(reviewed, &member)).collect(),
+            path: path.to_string(),
+            is_in_old,
+            is_in_new,
+            is_unchanged,
+            value,
+            cost: users_cost(reviewed, &path),
+        }
+    };
+    new.union(&old).map(describe).collect()
+}
+
+/// The member of an object, or of a list's elements, that contains a path. `depth` steps precede the key of that object or list.
+fn member_of(path: &Path, depth: usize) -> Path {
     let Path(mut steps) = path.with_any_element();
-    let is_in_list = steps.get(1) == Some(&Step::AnyElement);
-    steps.truncate(if is_in_list { 3 } else { 2 });
+    let is_in_list = steps.get(depth + 1) == Some(&Step::AnyElement);
+    steps.truncate(depth + if is_in_list { 3 } else { 2 });
     Path(steps)
 }
 
@@ -191,9 +235,8 @@ fn match_keys([old, new]: [Cursor; 2]) -> Vec<String> {
     names.filter(|name| is_distinct(old, name) && is_distinct(new, name)).collect()
 }
 
-fn users_cost(reviewed: &ReviewedResource, key: &str) -> Option<String> {
-    let differences = &reviewed.decision().differences;
-    let state = differences.rules().below(differences.rule_state(PathId::ROOT), &ReachedStep::Key(key));
+fn users_cost(reviewed: &ReviewedResource, path: &Path) -> Option<String> {
+    let state = reviewed.decision().differences.rules().at(path);
     let (_, rule) = state.resolved.cost.as_ref().filter(|(_, rule)| rule.source.is_none())?;
     rule.words.iter().find(|term| term.word.cost().is_some()).map(ToString::to_string)
 }

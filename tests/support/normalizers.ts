@@ -46,7 +46,8 @@ interface Normalizer {
 /** Pulumi's placeholder for a value that is unknown during a preview. */
 export const UNKNOWN = "04da6b54-80e4-46f7-96ec-b56ff0331ba9";
 
-const PYTHON = `
+/** Stands in for the parts of Pulumi's SDK that generated code meets. */
+export const PYTHON_SDK = `
 import copy, dis, graphlib, json, sys, types
 
 class Unknown:
@@ -70,7 +71,9 @@ def check_serializable(module):
         return own.union(*(names(inner) for inner in code.co_consts if hasattr(inner, "co_names")))
     functions = {name: value for name, value in module.items() if isinstance(value, types.FunctionType)}
     graphlib.TopologicalSorter({name: names(value.__code__) - {name} for name, value in functions.items()}).prepare()
+`;
 
+const PYTHON = `${PYTHON_SDK}
 def diffs(diff, pairs):
     """Everything else must work without Pulumi."""
     sys.modules["pulumi.dynamic"] = types.SimpleNamespace(DiffResult=diff_result)
@@ -106,12 +109,16 @@ json.dump([answers(trial) for trial in json.load(sys.stdin)], sys.stdout)
 
 export const hasPython = spawnSync("python3", ["--version"]).status === 0;
 
-export async function runPython(trials: readonly Trial[]): Promise<Answers[]> {
-  const options = { input: JSON.stringify(trials), encoding: "utf8", maxBuffer: 2 ** 30 } as const;
-  const { stdout, stderr } = spawnSync("python3", ["-c", PYTHON], options);
+/** Runs a program that reads and writes JSON. */
+export function pipeThroughPython<Output>(program: string, input: unknown): Output {
+  const options = { input: JSON.stringify(input), encoding: "utf8", maxBuffer: 2 ** 30 } as const;
+  const { stdout, stderr } = spawnSync("python3", ["-c", program], options);
   if (stderr !== "") throw new Error(stderr);
-  return JSON.parse(stdout) as Answers[];
+  return JSON.parse(stdout) as Output;
 }
+
+export const runPython = async (trials: readonly Trial[]): Promise<Answers[]> =>
+  pipeThroughPython(PYTHON, trials);
 
 /** Strict mode, with unused code as an error. */
 const COMPILER_OPTIONS = {
@@ -128,21 +135,25 @@ const COMPILER_OPTIONS = {
   outDir: "out",
 };
 
-export async function runTypeScript(trials: readonly Trial[]): Promise<Answers[]> {
+/** Compiles the sources with one run of the compiler, and returns the exports of each. */
+export async function loadTypeScript<Module>(sources: readonly string[]): Promise<Module[]> {
   const folder = mkdtempSync(join(tmpdir(), "normalizers-"));
   try {
     writeFileSync(join(folder, "package.json"), '{"type": "module"}');
     writeFileSync(join(folder, "tsconfig.json"), JSON.stringify({ compilerOptions: COMPILER_OPTIONS }));
-    for (const [index, { source }] of trials.entries()) writeFileSync(join(folder, `n${index}.ts`), source);
+    for (const [index, source] of sources.entries()) writeFileSync(join(folder, `n${index}.ts`), source);
     runTool("typescript", "tsc", ["--project", folder]);
-    const load = async ({ pairs }: Trial, index: number) => {
-      const { href } = pathToFileURL(join(folder, "out", `n${index}.js`));
-      return answers((await import(/* @vite-ignore */ href)) as Normalizer, pairs);
-    };
-    return await Promise.all(trials.map(load));
+
+    const urls = sources.map((_, index) => pathToFileURL(join(folder, "out", `n${index}.js`)).href);
+    return await Promise.all(urls.map((url) => import(/* @vite-ignore */ url) as Promise<Module>));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
+}
+
+export async function runTypeScript(trials: readonly Trial[]): Promise<Answers[]> {
+  const modules = await loadTypeScript<Normalizer>(trials.map(({ source }) => source));
+  return Promise.all(trials.map(({ pairs }, index) => answers(modules[index] as Normalizer, pairs)));
 }
 
 async function answers(

@@ -10,15 +10,14 @@ def normalize(props: dict[str, Any]) -> dict[str, Any]:
     return dict(props)  @!form`,
   `
 def changed(old: dict[str, Any], new: dict[str, Any]) -> list[str]:
-    """Return the names of the properties that changed."""  @!state
-    """Return the names of the configured properties that changed."""  @state
-    before, after = normalize(old), normalize(new)
-    values = {name: (before.get(name, MISSING), after[name]) for name in after}  @state
-    values = {name: (before.get(name, MISSING), after.get(name, MISSING)) for name in after | before}  @!state @!computed
-    names = [*after, *(name for name in before if name not in SET_BY_SERVICE)]  @!state @computed
-    values = {name: (before.get(name, MISSING), after.get(name, MISSING)) for name in names}  @!state @computed
-    return [name for name in values if not is_same(*values[name])]  @!computed
-    return [name for name, (a, b) in values.items() if not is_same(a, b, name in SET_BY_SERVICE)]  @computed`,
+    """Return the names of the properties that changed."""
+    before, after = normalize(inputs_in(old, new)), normalize(new)  @!wrapper
+    before, after = map(normalize, unwrapped_sides(old, new))  @wrapper
+    names = after | before if "_inputKeys" in old else after  @state
+    names = after | before  @!state
+    return [name for name in names if not is_same(member(before, name), member(after, name))]  @!computed
+    by_service = [] if "_inputKeys" in old else SET_BY_SERVICE  @computed
+    return [name for name in names if not is_same(member(before, name), member(after, name), name in by_service)]  @computed`,
   `
 def diff(_id: str, olds: dict[str, Any], news: dict[str, Any]) -> Any:
     """Return a DiffResult that tells Pulumi whether to update or replace the resource."""
@@ -26,12 +25,13 @@ def diff(_id: str, olds: dict[str, Any], news: dict[str, Any]) -> Any:
 
     names = changed(without_engine_keys(olds), without_engine_keys(news))
     replaces = sorted(name for name in names if name in IMMUTABLE)  @!direction
-    old, new = normalize(olds), normalize(news)  @direction
+    old, new = normalize(inputs_in(olds, news)), normalize(news)  @direction @!wrapper
+    old, new = map(normalize, unwrapped_sides(olds, news))  @direction @wrapper
     forcing = set(IMMUTABLE)  @direction
     forcing |= {name for name in INCREASE_ONLY if not grows(old.get(name, MISSING), new.get(name, MISSING))}  @increase
     forcing |= {name for name in DECREASE_ONLY if not grows(new.get(name, MISSING), old.get(name, MISSING))}  @decrease
     replaces = sorted(name for name in names if name in forcing)  @direction
-    stables = [name for name in STABLE if name in olds and name not in names]  @stable
+    stables = [name for name in STABLE if name in properties_of(olds) and name not in names]  @stable
     is_unique = any(name in UNIQUE for name in replaces)  @unique
     return DiffResult(bool(names), replaces, stables=$STABLES, delete_before_replace=$DELETES_FIRST)`,
 ];

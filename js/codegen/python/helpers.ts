@@ -14,10 +14,11 @@ def without_engine_keys(value: Any) -> Any:
 def is_same(old: Any, new: Any) -> bool:  @!computed
 def is_same(old: Any, new: Any, is_computed: bool = False) -> bool:  @computed
     """Compare two values. True is not 1, and an unknown value equals nothing."""
+    if is_computed and new is MISSING:  @computed
+        return True  @computed
     if isinstance(old, dict) and isinstance(new, dict):  @!tree
         return old.keys() == new.keys() and all(is_same(old[key], new[key]) for key in new)  @!tree @!computed
-        has_keys = old.keys() >= new.keys() if is_computed else old.keys() == new.keys()  @computed
-        return has_keys and all(is_same(old[key], new[key], is_computed) for key in new)  @computed
+        return all(is_same(member(old, key), member(new, key), is_computed) for key in old | new)  @computed
     if isinstance(old, list) and isinstance(new, list):  @!tree
         return len(old) == len(new) and all(map(is_same, old, new))  @!tree
     return old == new and isinstance(old, bool) == isinstance(new, bool) and not is_unknown(new)`,

@@ -2,11 +2,22 @@
 //
 // Functions must not be mutually recursive: Pulumi serializes a provider with dill, which cannot follow such cycles.
 
-export const TREE = [
-  `
+export const TREE_RULES = `
 def rules() -> dict[str, Any]:
     """Return the rules. "keys" names nested properties, "each" list elements, and "others" the rest."""
-    return $TABLE`,
+    # computed is only for a state that outputs() did not write.  @computedScope
+    # Under write_only, outputs() stores the input instead of the response.  @writeOnly
+    return $TABLE`;
+
+export const TREE = [
+  `
+def normalize(props: dict[str, Any]) -> dict[str, Any]:
+    """Normalize properties so that equivalent values compare equal."""
+    return canonical(props, rules())`,
+  `
+def changed(old: dict[str, Any], new: dict[str, Any]) -> list[str]:
+    """Return the names of the properties that changed."""
+    return list(compare_props(old, new))`,
   `
 def diff(_id: str, olds: dict[str, Any], news: dict[str, Any]) -> Any:
     """Return a DiffResult that tells Pulumi whether to update or replace the resource."""
@@ -15,19 +26,10 @@ def diff(_id: str, olds: dict[str, Any], news: dict[str, Any]) -> Any:
     old, new = without_engine_keys(olds), without_engine_keys(news)
     actions = compare_props(old, new)
     replaces = sorted(name for name in actions if actions[name] >= REPLACE)
-    root, unchanged = rules(), old.keys() - actions.keys()  @stable
+    root, unchanged = rules(), properties_of(old) - actions.keys()  @stable
     stables = sorted(name for name in unchanged if child(root, name).get("stable"))  @stable
     is_unique = DELETE_FIRST in actions.values()  @unique
     return DiffResult(bool(actions), replaces, stables=$STABLES, delete_before_replace=$DELETES_FIRST)`,
-  `
-def changed(old: dict[str, Any], new: dict[str, Any]) -> list[str]:
-    """Return the names of the properties that changed."""  @!state
-    """Return the names of the configured properties that changed."""  @state
-    return list(compare_props(old, new))`,
-  `
-def normalize(props: dict[str, Any]) -> dict[str, Any]:
-    """Normalize properties so that equivalent values compare equal."""
-    return canonical(props, rules())`,
 ];
 
 export const TREE_HELPERS = [
@@ -35,20 +37,24 @@ export const TREE_HELPERS = [
 SAME, UPDATE, REPLACE = range(3)  @!unique
 SAME, UPDATE, REPLACE, DELETE_FIRST = range(4)  @unique`,
   `
-def compare_props(old: dict[str, Any], new: dict[str, Any]) -> dict[str, int]:
+def compare_props(olds: dict[str, Any], news: dict[str, Any]) -> dict[str, int]:
     """Return the action for each property that changed."""
-    given = set(new)  @state @!pulumi
-    given = {name for name in new if new[name] is not None}  @state @pulumi
-    given |= {name for name in old if "optional" in own_rule(rules(), name)}  @state @optional
-    old = {name: old[name] for name in old if name in given}  @state
-    actions = {name: compare(*each) for name, each in pair_keys(old, new, rules()).items()}
+    old, new = inputs_in(olds, news), news  @!wrapper
+    old, new = unwrapped_sides(olds, news)  @wrapper
+    if "_inputKeys" not in olds:  # Drop the old properties that the new inputs omit.  @state
+        given = set(new)  @state @!pulumi
+        given = {name for name in new if new[name] is not None}  @state @pulumi
+        given |= {name for name in old if "optional" in own_rule(rules(), name)}  @state @optional
+        old = {name: old[name] for name in old if name in given}  @state
+    rule = {**rules(), "names": olds.get("_inputKeys")}  @excuses
+    actions = {name: compare(*each) for name, each in pair_keys(old, new, {{excuses:rule}}{{!excuses:rules()}}).items()}
     return {name: action for name, action in actions.items() if action != SAME}`,
   `
 def compare(old: Any, new: Any, rule: dict[str, Any]) -> int:
     """Return the action that the difference between two values requires."""
     if rule.get("ignore_changes"):  @ignoreChanges
         return SAME  @ignoreChanges
-    if any(applies(old, new) for applies in rule.get("scope", [])):  @scope
+    if is_excused(old, new, rule):  @scope
         return SAME  @scope
     if is_unknown(old) or is_unknown(new):
         return action_for(old, new, rule)
@@ -60,6 +66,8 @@ def compare(old: Any, new: Any, rule: dict[str, Any]) -> int:
         before, after = one_or_many(before), one_or_many(after)  @oneOrMany
     if parsed(old) is not old or parsed(new) is not new:  @pulumi @json
         rule = {**rule, "pulumi": False}  # In embedded JSON, None is a value.  @pulumi @json
+    if isinstance(old, str) and isinstance(rule.get("names"), (dict, list)) and rule["names"]:  @json @excuses
+        rule = {**rule, "names": True}  # The state does not name the inputs inside a JSON string.  @json @excuses
     if isinstance(before, dict) and isinstance(after, dict):
         before = respelled(before, after) if rule.get("ignore_key_case") else before  @ignoreKeyCase
         return max((compare(*each) for each in pair_keys(before, after, rule).values()), default=SAME)
@@ -75,6 +83,13 @@ def compare(old: Any, new: Any, rule: dict[str, Any]) -> int:
         return max(actions)
     return SAME if is_same(before, after) else action_for(old, new, rule)`,
   `
+def is_excused(old: Any, new: Any, rule: dict[str, Any]) -> bool:
+    """Check whether a scope keyword excuses a difference."""
+    return any(applies(old, new) for applies in rule.get("scope", []))  @!excuses
+    # If the state names its inputs, a key that one side lacks is an edit.  @excuses
+    unused = [] if rule.get("names") is None else [$EXCUSES]  @excuses
+    return any(applies(old, new) for applies in rule.get("scope", []) if applies not in unused)  @excuses`,
+  `
 def pair_keys(old: dict[str, Any], new: dict[str, Any], rule: dict[str, Any]) -> dict[str, Any]:
     """Return the old value, the new value and the rule for each key that is compared."""
     found = {}
@@ -87,18 +102,20 @@ def pair_keys(old: dict[str, Any], new: dict[str, Any], rule: dict[str, Any]) ->
         if after is MISSING and is_extra(key, rule):  @extraKeys
             continue  @extraKeys
         if "optional" in inner and after in (None, MISSING) and is_unset(before, inner):  @optional @!computedScope
-        if "optional" in inner and after in (None, MISSING) and (has_computed(inner) or is_unset(before, inner)):  @optional @computedScope
+        if "optional" in inner and after in (None, MISSING) and (is_kept(inner) or is_unset(before, inner)):  @optional @computedScope
             continue  @optional
         found[key] = (before, after, inner)
     return found`,
   `
 def compare_item(old: Any, new: Any, rule: dict[str, Any]) -> int:
     """Return the action for an added or removed list element, which no normalizer excuses."""
-    is_ignored = any(applies(old, new) for applies in rule.get("scope", []))
-    return SAME if is_ignored else action_for(old, new, rule)`,
+    return SAME if is_excused(old, new, rule) else action_for(old, new, rule)`,
   `
 def action_for(old: Any, new: Any, rule: dict[str, Any]) -> int:
     """Return the action for a value that changed."""
+    is_omitted = new is MISSING{{optional: or (new is None and "optional" in rule)}}  @computedScope
+    if is_omitted and rule.get("names") is not None and has_computed(rule):  @computedScope
+        return UPDATE  # Removing an input that the service can set never replaces.  @computedScope
     replaces = rule.get("cost") == "immutable"
     replaces |= rule.get("replace_on_changes", False)  @replaceOnChanges
     replaces |= rule.get("cost") in ("increase-only", "decrease-only") and not is_allowed(old, new, rule)  @direction
@@ -162,13 +179,17 @@ def is_missing(value: Any, rule: dict[str, Any]) -> bool:
 def has_computed(rule: dict[str, Any]) -> bool:
     return computed in rule.get("scope", [])`,
   `
+def is_kept(rule: dict[str, Any]) -> bool:
+    """Check whether a value remains if the new inputs omit it."""
+    return rule.get("names") is None and has_computed(rule)`,
+  `
 def is_unset(value: Any, rule: dict[str, Any]) -> bool:
     """Check whether an optional value has its default."""
     if "optional" not in rule:
         return False
     if isinstance(value, dict) and rule.get("block"):  @block
         return all(is_unset(value[key], child(rule, key)) for key in value)  @block @!computedScope
-        return all(is_unset(value[key], child(rule, key)) for key in value if not has_computed(child(rule, key)))  @block @computedScope
+        return all(is_unset(value[key], child(rule, key)) for key in value if not is_kept(child(rule, key)))  @block @computedScope
     return value in (None, MISSING, []) or any(is_same(value, unset) for unset in rule["optional"])`,
   `
 def is_extra(key: str, rule: dict[str, Any]) -> bool:
@@ -186,7 +207,7 @@ def align(old: list[Any], new: list[Any], rule: dict[str, Any]) -> list[Any]:  @
 def align(old: list[Any], new: list[Any], rule: dict[str, Any], judge: Callable[..., int]) -> list[Any]:  @set
     """Move each new element of an unordered list to the index of its old counterpart."""
     if rule.get("set"):  @set
-        return reorder(old, new, lambda i, j: judge(old[i], new[j], child(rule, j)) == SAME)  @set
+        return reorder(old, new, lambda i, j: judge(old[i], new[j], child(rule, i)) == SAME)  @set
     if "keyed" in rule:  @keyed
         before, after = keys_of(old, rule), keys_of(new, rule)  @keyed
         if before and after:  @keyed
@@ -258,7 +279,17 @@ def child(rule: dict[str, Any], step: Any) -> dict[str, Any]:
     if isinstance(step, int):  # A list that both sides set is compared whole.  @scope @!optional
     if isinstance(step, int) or "optional" in rule:  # The scope ends at lists and optional values.  @scope @optional
         inherited.remove("scope")  @scope
-    return {name: rule[name] for name in inherited if name in rule} | own_rule(rule, step)`,
+    above = {name: rule[name] for name in inherited if name in rule}
+    return above | own_rule(rule, step){{excuses: | {"names": names_at(rule, step)}}}`,
+  `
+def names_at(rule: dict[str, Any], step: Any) -> Any:
+    """Return the part of _inputKeys for a key or index. None inside a returned value that the state holds whole."""
+    names = rule.get("names")
+    is_own_input = names is False and write_only in rule.get("scope", [])  @writeOnly
+    if not {{writeOnly:(is_own_input or }}isinstance(names, (dict, list)){{writeOnly:)}}:
+        return None
+    inner = member(names, step)
+    return {} if inner is MISSING else inner`,
   `
 def for_items(rule: dict[str, Any], *items: Any) -> dict[str, Any]:
     """Return a list's rule for an element that a rule may select by its key."""

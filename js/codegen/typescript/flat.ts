@@ -5,7 +5,7 @@ export const FLAT = [
 /** Normalize properties so that equivalent values compare equal. */
 export function normalize(props: object): Props {
   const forms: Record<string, Convert> = $TABLE;  @form
-  const convert = (name: string, value: unknown) => (member(forms, name) ?? (() => value))(value);  @form
+  const convert = (name: string, value: unknown) => (member<Convert>(forms, name) ?? (() => value))(value);  @form
   const entries = Object.entries(props).filter(([name]) => !IGNORED.includes(name));  @ignore
   return Object.fromEntries(entries.map(([name, value]) => [name, convert(name, value)]));  @form @ignore
   return Object.fromEntries(Object.entries(props).map(([name, value]) => [name, convert(name, value)]));  @form @!ignore
@@ -13,29 +13,29 @@ export function normalize(props: object): Props {
   return { ...props };  @!form @!ignore
 }`,
   `
-/** Return the names of the properties that changed. */  @!state
-/** Return the names of the configured properties that changed. */  @state
+/** Return the names of the properties that changed. */
 export function changed(old: object, now: object): string[] {
-  const [before, after] = [normalize(old), normalize(now)];
-  const names = Object.keys(after);  @state
-  const names = Object.keys({ ...after, ...before });  @!state @!computed
-  const isInput = (name: string) => !SET_BY_SERVICE.includes(name) || member(after, name) !== undefined;  @!state @computed
-  const names = Object.keys({ ...after, ...before }).filter(isInput);  @!state @computed
+  const [before, after] = [normalize(inputsIn(old, now)), normalize(now)];  @!wrapper
+  const [before, after] = unwrappedSides(old, now).map(normalize);  @wrapper
+  const names = Object.keys(hasInputKeys(old) ? { ...after, ...before } : { ...after });  @state
+  const names = Object.keys({ ...after, ...before });  @!state
   return names.filter((name) => !isSame(member(before, name), member(after, name)));  @!computed
-  return names.filter((name) => !isSame(member(before, name), member(after, name), SET_BY_SERVICE.includes(name)));  @computed
+  const isComputed = (name: string) => !hasInputKeys(old) && SET_BY_SERVICE.includes(name);  @computed
+  return names.filter((name) => !isSame(member(before, name), member(after, name), isComputed(name)));  @computed
 }`,
   `
 /** Tell Pulumi whether to update or replace the resource. */
 export async function diff(_id: string, olds: object, news: object) {
   const names = changed(withoutEngineKeys(olds), withoutEngineKeys(news));
   const replaces = names.filter((name) => IMMUTABLE.includes(name)).sort();  @!direction
-  const [old, now] = [normalize(olds), normalize(news)];  @direction
+  const [old, now] = [normalize(inputsIn(olds, news)), normalize(news)];  @direction @!wrapper
+  const [old, now] = unwrappedSides(olds, news).map(normalize);  @direction @wrapper
   const forcesReplacement = (name: string) =>  @direction
     (INCREASE_ONLY.includes(name) && !grows(member(old, name), member(now, name))) ||  @increase
     (DECREASE_ONLY.includes(name) && !grows(member(now, name), member(old, name))) ||  @decrease
     IMMUTABLE.includes(name);  @direction
   const replaces = names.filter(forcesReplacement).sort();  @direction
-  const stables = STABLE.filter((name) => Object.keys(olds).includes(name) && !names.includes(name));  @stable
+  const stables = STABLE.filter((name) => propertiesOf(olds).includes(name) && !names.includes(name));  @stable
   const isUnique = replaces.some((name) => UNIQUE.includes(name));  @unique
   return { changes: names.length > 0, replaces, $STABLES, deleteBeforeReplace: $DELETES_FIRST };
 }`,

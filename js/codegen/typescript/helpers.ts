@@ -5,20 +5,20 @@ export const HELPERS = [
 /** Compare two values. An unknown value equals nothing. */
 function isSame(old: unknown, now: unknown): boolean {  @!computed
 function isSame(old: unknown, now: unknown, isComputed = false): boolean {  @computed
+  if (isComputed && now === undefined) return true;  @computed
   if (Array.isArray(old) && Array.isArray(now)) {
     return old.length === now.length && old.every((item, index) => isSame(item, now[index]));
   }
   if (!isObject(old) || !isObject(now)) return old === now && !isUnknown(now);
   return Object.keys({ ...old, ...now }).every((key) => isSame(member(old, key), member(now, key)));  @!computed
-  const keys = Object.keys(isComputed ? now : { ...old, ...now });  @computed
-  return keys.every((key) => isSame(member(old, key), member(now, key), isComputed));  @computed
+  return Object.keys({ ...old, ...now }).every((key) => isSame(member(old, key), member(now, key), isComputed));  @computed
 }`,
   `
 /** Check that each changed value is a number that was added or did not shrink. */
 function grows(old: unknown, now: unknown): boolean {
   if (isSame(old, now)) return true;
   if ((isObject(old) && isObject(now)) || (Array.isArray(old) && Array.isArray(now))) {
-    return Object.keys({ ...old, ...now }).every((key) => grows(member(old as Props, key), member(now as Props, key)));
+    return Object.keys({ ...old, ...now }).every((key) => grows(member(old, key), member(now, key)));
   }
   const amount = (value: unknown) => (typeof value !== "object" && isNumeric(String(value)) ? Number(value) : NaN);
   return amount(now) >= (old === undefined ? -Infinity : amount(old));
@@ -29,14 +29,24 @@ function isUnknown(value: unknown): boolean {
   return typeof value === "string" && value.includes("04da6b54-80e4-46f7-96ec-b56ff0331ba9");
 }`,
   `
-function member<Value>(object: Record<string, Value> | undefined, key: string): Value | undefined {
-  return Object.getOwnPropertyDescriptor(object ?? {}, key)?.value;
+function member<Value = unknown>(value: unknown, key: Key): Value | undefined {
+  return isContainer(value) ? Object.getOwnPropertyDescriptor(value, key)?.value : undefined;
+}`,
+  `
+function isContainer(value: unknown): value is object {
+  return typeof value === "object" && value !== null;
+}`,
+  `
+function isNull(value: unknown): boolean {
+  return value === null || value === undefined;
 }`,
   String.raw`
 /** A JSON number without an exponent. */
 const DECIMAL = "-?(?:0|[1-9][0-9]*)(?:\\.[0-9]+)?";`,
   `
 type Props = Record<string, unknown>;`,
+  `
+type Key = string | number;`,
   `
 type Convert = (value: unknown) => unknown;`,
   `
@@ -50,7 +60,7 @@ function withoutEngineKeys<Value>(value: Value): Value {
 }`,
   `
 function isObject(value: unknown): value is Props {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
+  return isContainer(value) && !Array.isArray(value);
 }`,
   `
 /** Check whether a value is missing, null or empty. */

@@ -2,34 +2,35 @@
 //
 // The rules are built by a function, because Pulumi cannot serialize the maps that some keywords capture.
 
+export const TREE_RULES = `
+/** Return the rules. "keys" names nested properties, "each" list elements, and "others" the rest. */
+function rules(): Rule {
+  // computed is only for a state that outputs() did not write.  @computedScope
+  // Under writeOnly, outputs() stores the input instead of the response.  @writeOnly
+  return $TABLE;
+}`;
+
 export const TREE = [
   `
-function rules(): Rule {
-  return $TABLE;
+/** Normalize properties so that equivalent values compare equal. */
+export function normalize(props: object): Props {
+  return canonical(props, rules()) as Props;
+}`,
+  `
+/** Return the names of the properties that changed. */
+export function changed(old: object, now: object): string[] {
+  return [...compareProps(old, now).keys()];
 }`,
   `
 /** Tell Pulumi whether to update or replace the resource. */
 export async function diff(_id: string, olds: object, news: object) {
   const [old, now] = [withoutEngineKeys(olds), withoutEngineKeys(news)];
-  const actions = compareKeys({ ...old }, { ...now }, rules());  @!state
-  const actions = compareKeys(configured(old, now), { ...now }, rules());  @state
+  const actions = compareProps(old, now);
   const replaces = [...actions].flatMap(([name, action]) => (action >= REPLACE ? [name] : [])).sort();
-  const [root, unchanged] = [rules(), Object.keys(old).filter((name) => !actions.has(name))];  @stable
+  const [root, unchanged] = [rules(), propertiesOf(old).filter((name) => !actions.has(name))];  @stable
   const stables = unchanged.filter((name) => child(root, name).stable).sort();  @stable
   const isUnique = [...actions.values()].includes(DELETE_FIRST);  @unique
   return { changes: actions.size > 0, replaces, $STABLES, deleteBeforeReplace: $DELETES_FIRST };
-}`,
-  `
-/** Return the names of the properties that changed. */  @!state
-/** Return the names of the configured properties that changed. */  @state
-export function changed(old: object, now: object): string[] {
-  return [...compareKeys({ ...old }, { ...now }, rules()).keys()];  @!state
-  return [...compareKeys(configured(old, now), { ...now }, rules()).keys()];  @state
-}`,
-  `
-/** Normalize properties so that equivalent values compare equal. */
-export function normalize(props: object): Props {
-  return canonical(props, rules()) as Props;
 }`,
 ];
 
@@ -61,15 +62,25 @@ type Rule = {
   named?: Record<string, Rule>;  @named
   each?: Rule;
   others?: Rule;
+  /** The part of _inputKeys for this value. Undefined if the state does not name the inputs around it. */  @excuses
+  names?: unknown;  @excuses
 };`,
   `
 const [SAME, UPDATE, REPLACE] = [0, 1, 2];  @!unique
 const [SAME, UPDATE, REPLACE, DELETE_FIRST] = [0, 1, 2, 3];  @unique`,
   `
+/** Return the action for each property that changed. */
+function compareProps(olds: object, news: object): Map<string, number> {
+  const [old, now] = [inputsIn(olds, news), { ...news }];  @!wrapper
+  const [old, now] = unwrappedSides(olds, news);  @wrapper
+  const rule = { ...rules(), names: member(olds, "_inputKeys") };  @excuses
+  return compareKeys({{state:hasInputKeys(olds) ? old : configured(old, now)}}{{!state:old}}, now, {{excuses:rule}}{{!excuses:rules()}});
+}`,
+  `
 /** Drop the old properties that the new inputs omit. */
 function configured(old: object, now: object): Props {
-  const isGiven = (name: string) => member(now as Props, name) !== undefined;  @!pulumi
-  const isGiven = (name: string) => (member(now as Props, name) ?? null) !== null;  @pulumi
+  const isGiven = (name: string) => member(now, name) !== undefined;  @!pulumi
+  const isGiven = (name: string) => !isNull(member(now, name));  @pulumi
   return Object.fromEntries(Object.entries(old).filter(([name]) => isGiven(name)));  @!optional
   return Object.fromEntries(Object.entries(old).filter(([name]) => isGiven(name) || ownRule(rules(), name).optional));  @optional
 }`,
@@ -77,7 +88,7 @@ function configured(old: object, now: object): Props {
 /** Return the action that the difference between two values requires. */
 function compare(old: unknown, now: unknown, rule: Rule): number {
   if (rule.ignoreChanges) return SAME;  @ignoreChanges
-  if (rule.scope?.some((applies) => applies(old, now))) return SAME;  @scope
+  if (isExcused(old, now, rule)) return SAME;  @scope
   if (isUnknown(old) || isUnknown(now)) return actionFor(old, now, rule);
   if (rule.same?.some((holds) => holds(old, now))) return SAME;  @same
   const [before, after] = [convert(old, rule), convert(now, rule)];  @form @!oneOrMany
@@ -88,6 +99,8 @@ function compare(old: unknown, now: unknown, rule: Rule): number {
   const [before, after] = areLists ? values.map(oneOrMany) : values;  @oneOrMany
   // In embedded JSON, null is a value.  @pulumi @json
   if ([old, now].some((value) => parsed(value) !== value)) rule = { ...rule, pulumi: false };  @pulumi @json
+  // The state does not name the inputs inside a JSON string.  @json @excuses
+  if (typeof old === "string" && isContainer(rule.names) && !isEmpty(rule.names)) rule = { ...rule, names: true };  @json @excuses
   if (isObject(before) && isObject(after)) {
     const actions = compareKeys(before, after, rule);  @!ignoreKeyCase
     const actions = compareKeys(rule.ignoreKeyCase ? respelled(before, after) : before, after, rule);  @ignoreKeyCase
@@ -95,6 +108,14 @@ function compare(old: unknown, now: unknown, rule: Rule): number {
   }
   if (Array.isArray(before) && Array.isArray(after)) return compareItems(before, after, rule);
   return before === after ? SAME : actionFor(old, now, rule);
+}`,
+  `
+/** Check whether a scope keyword excuses a difference. */
+function isExcused(old: unknown, now: unknown, rule: Rule): boolean {
+  return (rule.scope ?? []).some((applies) => applies(old, now));  @!excuses
+  // If the state names its inputs, a key that one side lacks is an edit.  @excuses
+  const unused: Relation[] = rule.names === undefined ? [] : [$EXCUSES];  @excuses
+  return (rule.scope ?? []).some((applies) => !unused.includes(applies) && applies(old, now));  @excuses
 }`,
   `
 /** Return the action for each key that changed. */
@@ -124,24 +145,27 @@ function compareItems(old: unknown[], now: unknown[], rule: Rule): number {
     const [before, after] = [old[index], now[index]];  @named
     const inner = child(forItems(rule, after, before), index);  @named
     if (before !== undefined && after !== undefined) return compare(before, after, inner);
-    if (inner.scope?.some((applies) => applies(before, after))) return SAME;  @itemScope
+    if (isExcused(before, after, inner)) return SAME;  @itemScope
     return actionFor(before, after, inner);
   });
   return actions.reduce((a, b) => Math.max(a, b), SAME);
 }`,
   `
 /** Return the action for a value that changed. */
-function actionFor(old: unknown, now: unknown, rule: Rule): number {  @values
-function actionFor(_old: unknown, _now: unknown, rule: Rule): number {  @!values
+function actionFor({{!values:_}}old: unknown, {{!values,!computedScope:_}}now: unknown, rule: Rule): number {
+  // Removing an input that the service can set never replaces.  @computedScope
+  const isOmitted = now === undefined{{optional: || (now === null && rule.optional !== undefined)}};  @computedScope
+  if (isOmitted && rule.names !== undefined && rule.scope?.includes(computed)) return UPDATE;  @computedScope
   if (![old, now].some(isUnknown)) [old, now] = [withoutUnset(old, rule), withoutUnset(now, rule)];  @innerCost @unset
   const allowed = old === undefined ? "increase-only" : now === undefined ? "decrease-only" : "mutable";  @innerCost @direction
-  const replaces = [
-    rule.cost === "immutable",
-    rule.replaceOnChanges,  @replaceOnChanges
-    rule.cost?.endsWith("-only") && !isAllowed(old, now, rule),  @direction
-    hasImmutable(old, rule, allowed) || hasImmutable(now, rule, allowed),  @innerCost @direction
-    hasImmutable(old, rule) || hasImmutable(now, rule),  @innerCost @!direction
-  ].includes(true);
+  const replaces = rule.cost === "immutable";  @!replaceOnChanges @!values
+  const replaces = rule.cost === "immutable" || rule.replaceOnChanges;  @replaceOnChanges @!values
+  const replaces =  @values
+    (rule.cost?.endsWith("-only") && !isAllowed(old, now, rule)) ||  @direction
+    hasImmutable(old, rule{{direction:, allowed}}) ||  @innerCost
+    hasImmutable(now, rule{{direction:, allowed}}) ||  @innerCost
+    rule.replaceOnChanges ||  @replaceOnChanges @values
+    rule.cost === "immutable";  @values
   return replaces ? REPLACE : UPDATE;  @!unique
   return !replaces ? UPDATE : rule.unique ? DELETE_FIRST : REPLACE;  @unique
 }`,
@@ -161,7 +185,7 @@ function isAllowed(old: unknown, now: unknown, rule: Rule): boolean {
 function hasImmutable(value: unknown, rule: Rule): boolean {  @!direction
 function hasImmutable(value: unknown, rule: Rule, allowed: string): boolean {  @direction
   if (typeof value === "string") value = convert(value, rule);  @json
-  const parts: [string | number, unknown][] = Array.isArray(value)
+  const parts: [Key, unknown][] = Array.isArray(value)
     ? [...value.entries()]
     : Object.entries(isObject(value) ? value : {});
   if (rule.oneOrMany && value !== undefined && typeof value !== "string" && !Array.isArray(value)) {  @oneOrMany
@@ -199,7 +223,7 @@ function isMissing(value: unknown, rule: Rule): boolean {
   `
 /** Check whether a value remains if the new inputs omit it. */
 function isKept(value: unknown, rule: Rule): boolean {
-  return rule.scope?.includes(computed) || isUnset(value, rule);
+  return (rule.names === undefined && rule.scope?.includes(computed)) || isUnset(value, rule);
 }`,
   `
 /** Check whether an optional value has its default. */
@@ -230,7 +254,7 @@ function respelled(old: Props, now: Props): Props {
   `
 /** Move each new element of an unordered list to the index of its old counterpart. */
 function align(old: unknown[], now: unknown[], rule: Rule): unknown[] {
-  if (rule.set) return reorder(old, now, (i, j) => compare(old[i], now[j], child(rule, j)) === SAME);  @set
+  if (rule.set) return reorder(old, now, (i, j) => compare(old[i], now[j], child(rule, i)) === SAME);  @set
   if (rule.keyed) {  @keyed
     const [before, after] = [keysOf(old, rule), keysOf(now, rule)];  @keyed
     return reorder(old, now, (i, j) => Boolean(before[i]) && before[i] === after[j]);  @keyed
@@ -295,26 +319,35 @@ function convert(value: unknown, rule: Rule): unknown {
 }`,
   `
 /** Return the rule for a key or index, with what it inherits. */
-function child(rule: Rule, step: string | number): Rule {
+function child(rule: Rule, step: Key): Rule {
   const inherited: string[] = $INHERITED;
+  const names = namesAt(rule, step);  @excuses
   // A list that both sides set is compared whole.  @scope @!optional
   if (typeof step === "number") rule = { ...rule, scope: [] };  @scope @!optional
   // The scope ends at lists and optional values.  @scope @optional
   if (typeof step === "number" || rule.optional) rule = { ...rule, scope: [] };  @scope @optional
   const above = Object.entries(rule).filter(([name]) => inherited.includes(name));
-  return { ...Object.fromEntries(above), ...ownRule(rule, step) };
+  return { ...Object.fromEntries(above), ...ownRule(rule, step){{excuses:, names}} };
+}`,
+  `
+/** Return the names for a key or index. There are none inside a returned value that the state holds whole. */
+function namesAt(rule: Rule, step: Key): unknown {
+  const isOwnInput = rule.names === false && rule.scope?.includes(writeOnly);  @writeOnly
+  const names = member(rule.names, step);
+  if (names === null || !{{writeOnly:(isOwnInput || }}isContainer(rule.names){{writeOnly:)}}) return undefined;
+  return names ?? {};
 }`,
   `
 /** Return a list's rule for an element that a rule may select by its key. */
 function forItems(rule: Rule, ...items: unknown[]): Rule {
   const names = items.filter(isObject).map((item) => member(item, rule.keyed?.[0] ?? ""));
-  const own = names.map((name) => typeof name === "string" && member(rule.named, name)).find(Boolean);
+  const own = names.map((name) => typeof name === "string" && member<Rule>(rule.named, name)).find(Boolean);
   return own ? { ...rule, each: own } : rule;
 }`,
   `
-function ownRule(rule: Rule, step: string | number): Rule {
-  return (typeof step === "number" ? rule.each : member(rule.keys, step)) ?? rule.others ?? {};  @!at
-  const own = typeof step === "number" ? (rule.at?.[step] ?? rule.each) : member(rule.keys, step);  @at
+function ownRule(rule: Rule, step: Key): Rule {
+  return (typeof step === "number" ? rule.each : member<Rule>(rule.keys, step)) ?? rule.others ?? {};  @!at
+  const own = typeof step === "number" ? (rule.at?.[step] ?? rule.each) : member<Rule>(rule.keys, step);  @at
   return own ?? rule.others ?? {};  @at
 }`,
 ];

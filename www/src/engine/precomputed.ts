@@ -67,5 +67,6 @@ function exampleKeys(example: Inputs): PairKeys {
     matchKeys: [],
     unchanged: [],
   }));
-  return { statedType: null, oldRoot: "", keys };
+  const unaligned = { oldRoot: "", newRoot: "", isMerged: false, hasConvertedKeys: false };
+  return { statedType: null, ...unaligned, wrapper: "", keys };
 }

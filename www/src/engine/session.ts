@@ -2,6 +2,7 @@
 
 import type { Comparison, Diagnostic } from "whyreplace";
 import { mergeRules, toMarkdown, toPython, toRules, toTypeScript } from "whyreplace";
+import { type Forecast, forecastOf } from "#package/codegen/forecast.js";
 import { differencesIn, supportedSuggestions } from "#package/model/differences.js";
 import type { Report } from "#package/model/report.js";
 import { isPlan, isWholePlan, resourcesOf } from "#package/model/resources.js";
@@ -83,15 +84,36 @@ export class Session {
     const report = this.#redacted;
     if (kind === "markdown") return toMarkdown(report);
     if (kind === "report") return prettyJson(report);
-    const rules = withSuggestions ? this.#suggestedRules(report) : this.settings.rules;
+    const rules = this.#exportedRules(withSuggestions);
     if (kind === "rules" || isWholePlan(report)) return rules;
     return (kind === "python" ? toPython : toTypeScript)(rules, isPlan(report) ? undefined : report);
+  }
+
+  /** What the exported code does with two documents. */
+  forecast(withSuggestions: boolean): Forecast | undefined {
+    const report = this.#redacted;
+    if (isPlan(report) || report.format === "refused") return undefined;
+    return forecastOf(this.#exportedRules(withSuggestions), report);
   }
 
   #reportWithoutRules(): Report {
     if (this.settings.rules === NO_RULES) return this.report;
     this.#withoutRules ??= this.report.decide({ ...planOptions(this.settings), rules: NO_RULES, reveal: [] });
     return this.#withoutRules;
+  }
+
+  #exportedRules(withSuggestions: boolean): string {
+    const report = this.#redacted;
+    if (!withSuggestions) return this.settings.rules;
+    if (isPlan(report) || !report.conclusion?.inferred) return this.#suggestedRules(report);
+
+    // The exported code lacks the facts of an inferred type, so it needs the rules that they make unnecessary.
+    const untyped = this.#decide({ ...this.#redactedSettings, typeInference: false });
+    try {
+      return this.#suggestedRules(untyped);
+    } finally {
+      untyped.dispose();
+    }
   }
 
   #suggestedRules(report: Report): string {

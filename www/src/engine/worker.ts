@@ -95,6 +95,7 @@ const METHODS = {
   ...documentQueries(() => current().presenter.document),
   export: (kind: ExportKind, withSuggestions = false) =>
     exportedText(current().export(kind, withSuggestions)),
+  forecast: (withSuggestions: boolean) => current().forecast(withSuggestions),
   correctedNew(): Blob {
     const { report } = current();
     const text = isPlan(report) ? null : report.correctedNew();

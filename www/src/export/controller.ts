@@ -1,12 +1,13 @@
 // Generates each export when it is first previewed or copied.
 
+import type { Forecast } from "#package/codegen/forecast.js";
 import { Canceled } from "../engine/client.js";
 import type { ExportKind } from "../engine/session.js";
 import type { ExportedText } from "../report/types.js";
 import { copy } from "../ui/clipboard.js";
 import type { Context } from "../ui/context.js";
 
-const CODE_HINT = "A diff() for a Pulumi dynamic provider.";
+const CODE_HINT = "diff() and the state of a Pulumi dynamic provider.";
 export const NOTHING_TO_COPY = "There is nothing to copy yet.";
 
 export const EXPORTS: Record<ExportKind, { name: string; file: string; hint: string }> = {
@@ -30,6 +31,8 @@ export interface Dialog {
   withSuggestions: boolean;
   /** Undefined while it is being generated; null if there is no result. */
   preview?: ExportedText | null;
+  /** Only for code. */
+  forecast?: Forecast | undefined;
   status?: string;
 }
 
@@ -47,15 +50,27 @@ export class ExportController {
 
   /** Opens the dialog, or changes its format. */
   async show(kind: ExportKind, withSuggestions = this.kinds.includes("typescript")): Promise<void> {
-    const { host, navigation } = this.context;
+    const { host, analysis, navigation } = this.context;
     const isNewKind = kind !== this.dialog?.kind;
     const dialog: Dialog = { kind, withSuggestions };
     this.dialog = dialog;
     const element = await navigation.find<HTMLDialogElement>("#export");
     if (element?.open === false) element.showModal();
     if (isNewKind) await navigation.to(`#tab-${kind}`);
-    dialog.preview = await this.#generate(kind, withSuggestions).catch(() => null);
+
+    const preview = await this.#generate(kind, withSuggestions).catch(() => null);
+    if (preview !== null && (kind === "typescript" || kind === "python")) {
+      dialog.forecast = await analysis.query("forecast", withSuggestions).catch(() => undefined);
+    }
+    dialog.preview = preview;
     host.requestUpdate();
+  }
+
+  /** Leaves the dialog for the question about the keys that only Old has. */
+  async showQuestion(): Promise<void> {
+    const { navigation } = this.context;
+    (await navigation.find<HTMLDialogElement>("#export"))?.close();
+    await navigation.to(".question");
   }
 
   close(): void {

@@ -4,6 +4,7 @@ import { download } from "../ui/clipboard.js";
 import { checkbox, menu } from "../ui/fields.js";
 import { omitted, showIf, userText, type View } from "../ui/text.js";
 import { type Dialog, EXPORTS, type ExportController, NOTHING_TO_COPY } from "./controller.js";
+import { forecastView } from "./forecast.js";
 
 export function exportMenu(exports: ExportController): View {
   const item = (
@@ -16,7 +17,7 @@ export function exportMenu(exports: ExportController): View {
 
 export function exportDialog(
   exports: ExportController,
-  { kind, withSuggestions, preview, status }: Dialog,
+  { kind, withSuggestions, preview, forecast, status }: Dialog,
 ): View {
   const { name, file, hint } = EXPORTS[kind];
 
@@ -48,6 +49,7 @@ export function exportDialog(
       <button>Close</button>
     </form>
     <div id="exported" role="tabpanel" aria-labelledby="tab-${kind}">
+      ${forecast && forecastView(forecast, () => exports.showQuestion())}
       ${showIf(kind === "rules", suggestions)} ${preview === null ? NOTHING_TO_COPY : text}
     </div>
   </dialog>`;

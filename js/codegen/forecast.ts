@@ -1,0 +1,126 @@
+// Predicts what generated code returns for the two documents that it was generated from.
+
+import { mergeRules } from "../bridge/rules.js";
+import { optionsOf, topLevelKeysOf } from "../bridge/source.js";
+import type { Finding } from "../generated/types.js";
+import { openPaths } from "../model/open-keys.js";
+import type { RuleSet } from "../model/options.js";
+import type { Comparison } from "../model/report.js";
+import { firstSegments, withWildcards } from "../text/path-syntax.js";
+import { implementedRules, isInWholeValue, type PathRules, rulesAfterOutputs } from "./implemented.js";
+import { materialOf } from "./material.js";
+import { planFor } from "./plan.js";
+import { TYPESCRIPT } from "./typescript/index.js";
+
+/** The properties that `diff()` finds changed, and those of them that force replacement. */
+export interface PredictedDiff {
+  changed: string[];
+  replaces: string[];
+}
+
+export interface Forecast {
+  /** With Old as the state. */
+  existing: PredictedDiff;
+  /** The part of `existing` that is due to keys that only Old has, and about which the user has said nothing. */
+  unanswered: PredictedDiff;
+  /** With `outputs(New, Old)` as the state. */
+  afterOutputs: PredictedDiff;
+  /** The properties whose values the documents hide, so that neither result covers them. */
+  hidden: string[];
+  /** Whether New has inputs that Old lacks, which `outputs()` copies into the state. */
+  hasUnreturned: boolean;
+  /** Whether Old has any key of New. Otherwise, the state holds only copies of the inputs. */
+  sharesKeys: boolean;
+  hasWriteOnly: boolean;
+  /** Whether Old has values that are no inputs. */
+  hasOutputs: boolean;
+  /** Whether both results assume that the caller renames the keys of Old. */
+  hasConvertedKeys: boolean;
+  /** The type that the comparison has inferred, whose facts the code lacks. */
+  inferredType: string | undefined;
+}
+
+/** The findings under one rule set, as plain data. */
+interface Judgment {
+  /** Those that make a property count as changed. */
+  changes: Finding[];
+  masked: Finding[];
+  open: ReadonlySet<string>;
+}
+
+/** With these facts, the core aligns two documents, but adds no rules. */
+const NO_TYPES = { tables: {}, schemas: "" };
+
+/** The results hold for both languages, which implement the same keywords. */
+export function forecastOf(rules: RuleSet | string | Uint8Array, comparison: Comparison): Forecast {
+  const material = materialOf(rules, comparison);
+  const { root } = planFor(TYPESCRIPT, material);
+  const options = { ...material.options, type: comparison.type || undefined };
+  const facts = optionsOf(comparison).facts && NO_TYPES;
+  const judge = (own: RuleSet | string, oldIs = options.oldIs) =>
+    judgmentOf(comparison.decide({ ...options, oldIs, facts, rules: own }), material.engineKeys);
+
+  const existing = judge({ "*": implementedRules(root) });
+
+  // outputs() makes up for the keys that one side lacks. The elements of a set match only once they are excused.
+  const isMadeUpFor = (finding: Finding) =>
+    isOneSidedKey(finding) && finding.embedded === null && !isInWholeValue(root, finding.steps);
+  const excused = excusingRules(existing.changes.filter(isMadeUpFor));
+  const after = judge(mergeRules(JSON.stringify({ "*": rulesAfterOutputs(root) }), [{ "*": excused }]));
+
+  const unruled = judge({}, "inputs").changes.filter(isOneSidedKey);
+  const { wrapper, keys } = topLevelKeysOf(comparison);
+  return {
+    existing: predictedDiff(existing.changes, wrapper),
+    unanswered: predictedDiff(
+      existing.changes.filter(({ path }) => existing.open.has(path)),
+      wrapper,
+    ),
+    afterOutputs: predictedDiff(
+      after.changes.filter((finding) => !isMadeUpFor(finding)),
+      wrapper,
+    ),
+    hidden: propertiesOf(existing.masked, wrapper),
+    hasUnreturned: unruled.some(({ kind }) => kind !== "delete"),
+    sharesKeys: keys.some(({ isInOld, isInNew }) => isInOld && isInNew),
+    hasWriteOnly: material.rules.some(({ words }) => words.includes("write-only")),
+    hasOutputs: unruled.some(({ kind }) => kind === "delete"),
+    hasConvertedKeys: material.hasConvertedKeys,
+    inferredType: comparison.conclusion.inferred?.type ?? undefined,
+  };
+}
+
+/** Takes ownership of the comparison. */
+function judgmentOf(decided: Comparison, engineKeys: readonly string[]): Judgment {
+  try {
+    const isOfEngine = ({ steps }: Finding) => steps.some((step) => engineKeys.includes(step as string));
+    const findings = decided.findings.filter((finding) => !isOfEngine(finding));
+    return {
+      changes: findings.filter((finding) => finding.class === "real" || finding.class === "unknown"),
+      masked: findings.filter((finding) => finding.class === "masked"),
+      open: openPaths(decided.conclusion),
+    };
+  } finally {
+    decided.dispose();
+  }
+}
+
+/** Whether only one document has a key, or Old has null for it. A list element is no key. */
+function isOneSidedKey({ kind, steps, old }: Finding): boolean {
+  const isMissing = kind === "add" || kind === "delete" || old?.type === "null";
+  return isMissing && typeof steps.at(-1) === "string";
+}
+
+const excusingRules = (findings: readonly Finding[]): PathRules =>
+  Object.fromEntries(findings.map(({ path }) => [withWildcards(path), ["computed", "write-only"]]));
+
+function predictedDiff(changes: readonly Finding[], wrapper: string): PredictedDiff {
+  const forcing = changes.filter(({ forcesReplace }) => forcesReplace);
+  return { changed: propertiesOf(changes, wrapper), replaces: propertiesOf(forcing, wrapper) };
+}
+
+/** The members of a wrapper that both documents have count as properties. */
+function propertiesOf(findings: readonly Finding[], wrapper: string): string[] {
+  const propertyOf = (path: string) => firstSegments(path, firstSegments(path, 1) === wrapper ? 2 : 1);
+  return [...new Set(findings.map(({ path }) => propertyOf(path)))];
+}

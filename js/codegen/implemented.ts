@@ -1,0 +1,71 @@
+// Converts a planned tree back to rules, so that the core can judge two documents as generated code does.
+
+import type { PathStep } from "../generated/types.js";
+import type { RuleNode } from "./plan.js";
+import { isOneOf, type Term } from "./terms.js";
+
+/** Keywords by path. */
+export type PathRules = Record<string, string[]>;
+
+/** The keywords under which `outputs()` stores a returned value whole, without naming the inputs inside it. */
+const storesWhole = isOneOf("one-or-many", "keys-case-insensitive");
+
+/** Returns the rules that generated code applies to a state without `_inputKeys`. */
+export const implementedRules = (root: RuleNode): PathRules =>
+  Object.fromEntries(rulesBelow(root, "", false));
+
+/** The same for a state that `outputs()` wrote, in which a `write-only` value always equals its input. */
+export const rulesAfterOutputs = (root: RuleNode): PathRules =>
+  Object.fromEntries(rulesBelow(root, "", true));
+
+function rulesBelow(node: RuleNode, path: string, keepsInputs: boolean): [string, string[]][] {
+  if (keepsInputs && [node, node.each].some((each) => each?.scope?.some(isOneOf("write-only")))) {
+    return [[path || "*", ["ignore"]]];
+  }
+
+  const keywords = keywordsOf(node);
+  const isOpaque = node.equality.some((term) => storesWhole(term) || term.name === "json");
+  const below = childrenOf(node).flatMap(([segment, child]) =>
+    rulesBelow(child, path + segment, keepsInputs && !isOpaque),
+  );
+  return keywords.length === 0 ? below : [[path || "*", keywords], ...below];
+}
+
+function keywordsOf({ cost, scope, equality }: RuleNode): string[] {
+  const written = (term: Term) =>
+    term.name === "default-of-empty" ? ["empty-is-missing", term.written] : term.written;
+
+  // An unsupported scope still ends the inherited one. Between two documents, `ignore-remote` does only that.
+  const scopeKeywords = scope?.length === 0 ? ["ignore-remote"] : (scope ?? []).flatMap(written);
+  return [...(cost === null ? [] : [cost]), ...scopeKeywords, ...equality.flatMap(written)];
+}
+
+function childrenOf({
+  keys,
+  at,
+  named,
+  each,
+  others,
+  equality,
+}: RuleNode): [segment: string, node: RuleNode][] {
+  const quoted = (text: string) => `"${text.replace(/[\\"*]/g, "\\$&")}"`;
+  const [listKey] = equality.find(isOneOf("keyed"))?.arguments ?? [];
+
+  const children: [string, RuleNode][] = [];
+  for (const [key, node] of keys) children.push([`[${quoted(key)}]`, node]);
+  for (const [index, node] of at) children.push([`[${index}]`, node]);
+  for (const [name, node] of named) children.push([`[${String(listKey)}=${quoted(name)}]`, node]);
+  if (each !== null) children.push(["[*]", each]);
+  if (others !== null) children.push(['["*"]', others]);
+  return children;
+}
+
+/** Whether a path leads into a value that `outputs()` stores whole because of a rule. */
+export function isInWholeValue(node: RuleNode | null, [step, ...rest]: readonly PathStep[]): boolean {
+  if (node === null || step === undefined) return false;
+  if (node.equality.some(storesWhole)) return true;
+
+  if (typeof step === "string") return isInWholeValue(node.keys.get(step) ?? node.others, rest);
+  const atIndex = typeof step === "number" ? node.at.get(step) : undefined;
+  return isInWholeValue(atIndex ?? node.each, rest);
+}

@@ -1,0 +1,209 @@
+// Python templates that write a resource's state, and select the part of it that diff compares.
+
+export const STATE = [
+  `
+def outputs(inputs: dict[str, Any], response: dict[str, Any]) -> dict[str, Any]:
+    """Build the state: the response, the inputs that it lacks, and the names of all inputs."""
+    response = unwrapped(response, RESPONSE_WRAPPER)  @responseWrapper
+    own = without_engine_keys(inputs)  @!inputWrapper
+    wrapped = without_engine_keys(inputs)  @inputWrapper
+    own = unwrapped(wrapped, INPUT_WRAPPER)  @inputWrapper
+    given = arranged(own, own, response{{tree:, rules()}})
+    names = names_in(given, response{{namesByRule:, rules()}})
+    state = filled(response, given, names{{writeOnly:, rules()}})
+    return {**state, "_inputKeys": names}  @!inputWrapper
+    return {**wrapped_like(wrapped, state), "_inputKeys": names}  @inputWrapper`,
+  `
+def refreshed(olds: dict[str, Any], response: dict[str, Any]) -> dict[str, Any]:
+    """Build the state after a refresh. It keeps only the inputs that the service never returned."""
+    if "_inputKeys" not in olds:
+        return dict(response)
+
+    response = unwrapped(response, RESPONSE_WRAPPER)  @responseWrapper
+    own = narrowed(olds, olds["_inputKeys"])  @!inputWrapper
+    own = narrowed(unwrapped(olds, INPUT_WRAPPER), olds["_inputKeys"])  @inputWrapper
+    given = arranged(own, own, response{{tree:, rules()}})
+    names = arranged(olds["_inputKeys"], own, response{{tree:, rules()}})
+    state = filled(response, given, names{{writeOnly:, rules()}})
+    return {**state, "_inputKeys": names}  @!inputWrapper
+    return {**wrapped_like(olds, state), "_inputKeys": names}  @inputWrapper`,
+  `
+def inputs_in(olds: dict[str, Any], news: dict[str, Any]) -> dict[str, Any]:
+    """Return the part of the state that was or now is an input."""
+    if "_inputKeys" not in olds:
+        return dict(olds)
+
+    names = olds["_inputKeys"]
+    return narrowed(olds, names, news)  @!inputWrapper @!arrangesNews
+    new = arranged(news, news, narrowed(olds, names){{tree:, rules()}})  @!inputWrapper @arrangesNews
+    return narrowed(olds, names, new)  @!inputWrapper @arrangesNews
+    old, new = unwrapped(olds, INPUT_WRAPPER), unwrapped(news, INPUT_WRAPPER)  @inputWrapper
+    new = arranged(new, new, narrowed(old, names){{tree:, rules()}})  @inputWrapper @arrangesNews
+    return wrapped_like(olds, narrowed(old, names, new))  @inputWrapper`,
+];
+
+export const STATE_HELPERS = [
+  `
+def names_in(given: Any, live: Any{{namesByRule:, rule: dict[str, Any]}}) -> Any:
+    """Copy the shape of an input. Each value becomes whether the service returned it."""
+    if keeps_input(given, rule):  @writeOnly
+        live = MISSING  @writeOnly
+    {{writeOnly:el}}if rule.get("one_or_many"):  @oneOrMany
+        return not is_null(live)  @oneOrMany
+    {{writeOnly:el}}if rule.get("ignore_key_case"):  @ignoreKeyCase
+        return not is_null(live)  @ignoreKeyCase
+
+    def inner(key: Any) -> Any:
+        return names_in(given[key], member(live, key){{namesByRule:, child(rule, key)}})
+
+    if isinstance(given, list) and is_null(live):
+        return [inner(at) for at in range(len(given))]
+    if isinstance(given, list) and isinstance(live, list):
+        return [None if item is None else inner(at) for at, item in enumerate(given)]
+    if isinstance(given, dict) and (isinstance(live, dict) or is_null(live)):
+        return object_of(given, inner)
+    return not is_null(live) or live is given`,
+  `
+def filled(live: Any, given: Any, names: Any{{writeOnly:, rule: dict[str, Any]}}) -> Any:
+    """Add the inputs that the service did not return. A missing list element stays missing."""
+    if is_null(names):
+        return live
+    if keeps_input(given, rule):  @writeOnly
+        return given  @writeOnly
+    if is_null(live):
+        return given if is_unreturned(names) else live
+
+    def inner(key: Any) -> Any:
+        return filled(member(live, key), member(given, key), member(names, key){{writeOnly:, child(rule, key)}})
+
+    if isinstance(live, list):
+        return [None if item is None else inner(at) for at, item in enumerate(live)]
+    return object_of(live | names, inner) if isinstance(live, dict) and isinstance(names, dict) else live`,
+  `
+def is_unreturned(names: Any) -> bool:
+    """Check that the service returned no part of an input."""
+    if isinstance(names, dict):
+        names = list(names.values())
+    return all(map(is_unreturned, names)) if isinstance(names, list) else names is False`,
+  `
+def keeps_input({{!itemScope:_}}given: Any, rule: dict[str, Any]) -> bool:
+    """Check whether the state holds an input instead of what the service returns for it."""
+    return write_only in rule.get("scope", [])  @!itemScope
+    item_rules = [own_rule(rule, at) for at in range(len(given))] if isinstance(given, list) else []  @itemScope
+    return any(write_only in each.get("scope", []) for each in [rule, *item_rules])  @itemScope`,
+  `
+def narrowed(old: Any, names: Any, new: Any = MISSING) -> Any:
+    """Drop the keys that neither the previous nor the present inputs have."""
+    if isinstance(names, bool) or names is None:
+        return old
+
+    def inner(key: Any) -> Any:
+        return narrowed(member(old, key), member(names, key), member(new, key))
+
+    if isinstance(old, list):
+        return [inner(at) for at in range(len(old))]
+    inputs = [each for each in (names, new) if isinstance(each, dict)]
+    return object_of([key for each in inputs for key in each], inner) if isinstance(old, dict) and inputs else old`,
+  `
+def arranged(value: Any, given: Any, live: Any{{tree:, rule: dict[str, Any]}}{{flatSet:, is_set: bool = False}}) -> Any:
+    """Order an input's lists, or their names, like the returned ones. An element without an input becomes None."""
+    if keeps_input(given, rule):  @writeOnly
+        return value  @writeOnly
+    if all(isinstance(each, list) for each in (value, given, live)):
+        return [
+            None if at < 0 else arranged(member(value, at), given[at], live[to]{{tree:, child(rule, to)}})
+            for to, at in enumerate(partners_of(live, given{{tree:, rule}}{{flatSet:, is_set}}))
+        ]
+    if not isinstance(value, dict):
+        return value
+
+    value = {key: value[key] for key in value if value[key] is not None or not is_null_unset(child(rule, key))}  @nullUnset
+    return {key: arranged(value[key], member(given, key), member(live, key)) for key in value}  @!tree @!flatSet
+    return {  @flatSet
+        key: arranged(value[key], member(given, key), member(live, key), key in UNORDERED) for key in value  @flatSet
+    }  @flatSet
+    return {key: arranged(value[key], member(given, key), member(live, key), child(rule, key)) for key in value}  @tree`,
+  `
+def is_null_unset(rule: dict[str, Any]) -> bool:
+    """Check whether None means that the inputs do not set a key."""
+    return rule["pulumi"]  @pulumi
+    return "optional" in rule and has_computed(rule)  @!pulumi`,
+  `
+def partners_of(live: list[Any], given: list[Any]{{tree:, rule: dict[str, Any]}}{{flatSet:, is_set: bool}}) -> list[int]:
+    """Find the index of each returned element's input, or -1. No element may get another's password."""
+    by_position = [at if at < len(given) else -1 for at in range(len(live))]
+    if not any(isinstance(item, (dict, list)) for item in given):  @!itemScope
+        return by_position  @!itemScope
+
+    if "keyed" in rule:  @keyed
+        returned, keys = keys_of(live, rule), keys_of(given, rule)  @keyed
+        if returned and keys and all(returned + keys):  @keyed
+            return [keys.index(key) if key in keys else -1 for key in returned]  @keyed
+  @keyed
+    scores = [[likeness(item, each) for each in given] for item in live]  @!tree
+    scores = [[likeness(item, each, child(rule, at)) for each in given] for at, item in enumerate(live)]  @tree
+    if rule.get("set"):  @set
+    if is_set:  @flatSet
+        return paired_by_content(scores)  @set
+        return paired_by_content(scores)  @flatSet
+    in_place = {at: scores[at][at] for at in by_position if at >= 0}
+    has_moved = any(
+        all(score > in_place[at] for at in (i, j) if at in in_place)
+        for i, row in enumerate(scores)
+        for j, score in enumerate(row)
+    )
+    return [-1] * len(live) if has_moved else by_position`,
+  `
+def paired_by_content(scores: list[list[int]]) -> list[int]:
+    """Pair as many elements as possible with inputs that they do not contradict, the most alike first."""
+    partners = [-1] * len(scores)
+
+    def assign(i: int, tried: set[int]) -> bool:
+        fitting = [j for j, score in enumerate(scores[i]) if score >= 0]
+        for j in sorted(fitting, key=lambda j: (j in partners, -scores[i][j])):
+            if j not in tried:
+                tried.add(j)
+                if j not in partners or assign(partners.index(j), tried):
+                    partners[i] = j
+                    return True
+        return False
+
+    for i in sorted(range(len(scores)), key=lambda i: -max([MISMATCH, *scores[i]])):
+        assign(i, set())
+    return partners`,
+  `
+def likeness(live: Any, given: Any{{tree:, rule: dict[str, Any]}}) -> int:
+    """Count the values of an input that the service returned unchanged. Each mismatch outweighs them all."""
+    if is_null(live) or is_null(given){{writeOnly: or keeps_input(given, rule)}}:
+        return 0
+    if isinstance(live, dict) and isinstance(given, dict):
+        return sum(likeness(member(live, key), given[key]{{tree:, child(rule, key)}}) for key in given)
+    if isinstance(live, list) and isinstance(given, list) and len(live) == len(given):
+        if {{set:rule.get("set")}}{{set,keyed: or }}{{keyed:"keyed" in rule}}:  @order
+            return sum(max(likeness(each, item, child(rule, 0)) for each in live) for item in given)  @order
+        return sum(map(likeness, live, given))  @!tree
+        return sum(likeness(live[at], item, child(rule, at)) for at, item in enumerate(given))  @tree
+    return 1 if is_same(live, given) else MISMATCH  @!tree
+    return 1 if compare(live, given, rule) == SAME else MISMATCH  @tree`,
+  `
+def properties_of(olds: dict[str, Any]) -> set[str]:
+    """Return the names of the properties in a state."""
+    olds = olds if "_inputKeys" in olds else unwrapped(olds, RESPONSE_WRAPPER)  @responseWrapper
+    olds = unwrapped(olds, INPUT_WRAPPER)  @inputWrapper
+    return olds.keys() - {"_inputKeys"}`,
+  `
+def object_of(keys: Iterable[str], value_of: Callable[[str], Any]) -> dict[str, Any]:
+    """Build a dictionary without missing members."""
+    values = {key: value_of(key) for key in dict.fromkeys(keys)}
+    return {key: value for key, value in values.items() if value is not MISSING}`,
+  `
+def member(value: Any, key: Any) -> Any:
+    if isinstance(value, list):
+        return value[key] if isinstance(key, int) and key < len(value) else MISSING
+    return value.get(key, MISSING) if isinstance(value, dict) else MISSING`,
+  `
+def is_null(value: Any) -> bool:
+    return value is None or value is MISSING`,
+  `
+MISMATCH = -1_000_000`,
+];

@@ -1,0 +1,116 @@
+// The two results that the export dialog states agree with what the generated code returns.
+
+import { beforeAll, describe, expect, test } from "vitest";
+import { compare, type Options } from "whyreplace";
+import { forecastOf, type PredictedDiff } from "#package/codegen/forecast.js";
+import { stepsOf } from "#package/codegen/pattern.js";
+import { plainText } from "#package/view/rich-text.js";
+import { costsOf } from "../../../www/src/export/forecast.js";
+import { liveResource } from "../../support/live-resources.js";
+import { nestedPair } from "../../support/nested-pairs.js";
+import {
+  applied,
+  PROVIDER_LANGUAGES,
+  type PreviewResult,
+  type Props,
+  stored,
+} from "../../support/provider-calls.js";
+import { lifeOf } from "../../support/provider-lives.js";
+
+const facts = { tables: {}, schemas: "" };
+
+interface Pasted {
+  old: Props;
+  now: Props;
+  rules?: object;
+  options?: Options;
+}
+
+const caseOf = ({ old, now, rules = {}, options }: Pasted) => {
+  const all = JSON.stringify({ "*": rules });
+  const comparison = compare(old, now, { ...options, facts, rules: all });
+  return { old, now, rules: all, comparison, forecast: forecastOf(all, comparison) };
+};
+
+const WRITTEN: Pasted[] = [
+  { old: { id: 1, ttl: "60" }, now: { ttl: 60 }, rules: { ttl: "immutable" } },
+  { old: { id: 1, note: null }, now: { note: "n" }, rules: { "*": "immutable" } },
+  { old: { mode: "auto" }, now: { mode: null } },
+  { old: { mode: "auto" }, now: { mode: null }, rules: { mode: ["optional", "computed", "immutable"] } },
+  { old: { mode: "auto" }, now: { mode: null }, options: { dialect: "pulumi" } },
+  { old: { id: 1, size: 2 }, now: { size: 2 }, options: { oldIs: "state" } },
+  { old: { ports: [null] }, now: { ports: [80] } },
+  { old: { token: "****" }, now: { token: "t-1" }, rules: { token: "write-only" } },
+  { old: { spec: '{"a": 1, "uid": 2}' }, now: { spec: { a: 1 } }, rules: { spec: "json" } },
+  {
+    old: { spec: '{"a": 1, "uid": 2}' },
+    now: { spec: { a: 1 } },
+    rules: { spec: "json", "spec.uid": "computed" },
+  },
+  { old: { spec: "a: 1" }, now: { spec: "a:  1" }, rules: { spec: ["yaml", "immutable"] } },
+  { old: { rule: [{ a: 1, uid: 2 }] }, now: { rule: { a: 1 } }, rules: { rule: "one-or-many" } },
+  { old: { a: 1, __provider: "x" }, now: { a: 1, __provider: "y" } },
+  { old: { server: { id: 1, size: "2", zone: "a" } }, now: { server: { size: 2, zone: "a" } } },
+  { old: { Queues: [{ id: 1, a: 1, b: "2" }] }, now: { a: 1, b: 2 }, rules: { "Queues[*].b": "immutable" } },
+  { old: { id: 1, location: "x", properties: { a: 1 } }, now: { location: "x", a: 1, b: 2 } },
+  { old: { id: 1, location: "x", a: 1 }, now: { location: "x", tags: {}, properties: { a: 1 } } },
+];
+
+const { LIVES = "20" } = process.env;
+const SEEDS = Array.from({ length: Number(LIVES) }, (_, index) => index + 1);
+const CASES = [
+  ...WRITTEN,
+  ...SEEDS.map(lifeOf).map(({ pasted, rules }) => ({ ...pasted, rules })),
+  ...SEEDS.map(nestedPair).map(({ pair, rules }) => ({ ...pair, rules })),
+  ...SEEDS.slice(0, 10).map((seed) => liveResource(seed).pasted),
+].map(caseOf);
+
+const topLevel = (paths: readonly string[]) =>
+  [...new Set(paths.map((path) => String(stepsOf(path)[0]).slice(1)))].sort();
+
+const predicted = ({ changed, replaces }: PredictedDiff) => ({
+  changed: topLevel(changed),
+  replaces: topLevel(replaces),
+});
+
+const returned = ({ changed, replaces }: PreviewResult) => ({
+  changed: changed.filter((name) => !name.startsWith("__")).sort(),
+  replaces,
+});
+
+describe.each(PROVIDER_LANGUAGES)("in $language", ({ generate, preview }) => {
+  let results: PreviewResult[][];
+
+  beforeAll(async () => {
+    const runs = CASES.map(({ old, now, rules, comparison }) => ({
+      source: generate(rules, comparison),
+      previews: [stored(old), applied(now, old)].map((olds) => ({ olds, news: now })),
+    }));
+    results = await preview(runs);
+  }, 120_000);
+
+  test.for(["existing", "afterOutputs"] as const)("the code returns the %s result", (name) => {
+    const position = name === "existing" ? 0 : 1;
+    for (const [index, { old, now, rules, forecast }] of CASES.entries()) {
+      const actual = returned(results[index]?.[position] as PreviewResult);
+      expect.soft(actual, JSON.stringify({ old, now, rules })).toEqual(predicted(forecast[name]));
+    }
+  });
+});
+
+test("an unanswered key is named, also if it forces replacement", () => {
+  const pair = { old: { id: 1, net: { cidr: "a", uid: 2 }, ttl: 1 }, now: { net: { cidr: "a" }, ttl: 2 } };
+  expect(caseOf({ ...pair, rules: { net: "immutable" } }).forecast.unanswered).toEqual({
+    changed: ["id", "net"],
+    replaces: ["net"],
+  });
+  expect(caseOf({ ...pair, options: { oldIs: "inputs" } }).forecast.unanswered.changed).toEqual([]);
+});
+
+test("only the costs that apply are stated", () => {
+  const costs = (pasted: Pasted) => costsOf(caseOf(pasted).forecast).map(plainText);
+  expect({
+    none: costs({ old: { a: 1 }, now: { a: 1 } }),
+    all: costs({ old: { id: 1, a: "x" }, now: { a: "y", pin: "1" }, rules: { pin: "write-only" } }),
+  }).toMatchSnapshot();
+});

@@ -1,0 +1,58 @@
+// The manual's complete provider compiles against generated code, and works with a service that rewrites and omits inputs.
+
+import { readFileSync } from "node:fs";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { toTypeScript } from "whyreplace";
+import { type Diff, loadTypeScript } from "../../support/normalizers.js";
+import type { Props } from "../../support/provider-calls.js";
+
+interface Provider {
+  diff(id: string, olds: Props, news: Props): Promise<Diff>;
+  create(inputs: Props): Promise<{ id: string; outs: Props }>;
+  update(id: string, olds: Props, news: Props): Promise<{ outs: Props }>;
+  read(id: string, props: Props): Promise<{ props?: Props }>;
+  delete(id: string): Promise<void>;
+}
+
+const MANUAL = readFileSync(new URL("../../../docs/providers.md", import.meta.url), "utf8");
+const [, EXAMPLE = ""] = /```typescript\n([\s\S]*?)```/.exec(MANUAL) ?? [];
+
+/** Stands in for `fetch`. It holds one topic, returns its size as a string, and never its password. */
+function topicService() {
+  let topic: Props | undefined;
+  return async (_url: string, { method, body }: { method: string; body: string | null }) => {
+    if (method === "DELETE") topic = undefined;
+    if (body !== null) {
+      const { name, size } = JSON.parse(body);
+      topic = { id: "t-1", name, size: String(size) };
+    }
+    return topic ? Response.json(topic) : new Response(null, { status: method === "GET" ? 404 : 204 });
+  };
+}
+
+test("the manual's provider creates, updates, refreshes and deletes", async () => {
+  const generated = toTypeScript({ "*": { name: "immutable", size: "integer" } });
+  const modules = await loadTypeScript<{ provider: Provider }>([
+    generated,
+    EXAMPLE.replace("./normalize.js", "./n0.js"),
+  ]);
+  const { provider } = modules[1] as { provider: Provider };
+  vi.stubGlobal("fetch", topicService());
+  onTestFinished(() => void vi.unstubAllGlobals());
+
+  const inputs = { name: "orders", size: 6, password: "one" };
+  const edited = { ...inputs, password: "two" };
+  const { id, outs } = await provider.create(inputs);
+  const updated = await provider.update(id, outs, edited);
+  const { props = {} } = await provider.read(id, updated.outs);
+
+  const diffs = await Promise.all([
+    provider.diff(id, outs, inputs),
+    provider.diff(id, outs, edited),
+    provider.diff(id, props, edited),
+  ]);
+  expect(diffs.map(({ changes }) => changes)).toEqual([false, true, false]);
+
+  await provider.delete(id);
+  expect(await provider.read(id, props)).toEqual({});
+});

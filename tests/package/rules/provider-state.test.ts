@@ -1,0 +1,215 @@
+// The state that generated code writes, for single cases. provider-life.test.ts plays whole lives.
+
+import { beforeAll, describe, expect, test } from "vitest";
+import { compare } from "whyreplace";
+import {
+  actionOf,
+  applied,
+  PROVIDER_LANGUAGES,
+  type Preview,
+  type PreviewResult,
+  type Props,
+  reread,
+  stored,
+} from "../../support/provider-calls.js";
+
+const facts = { tables: {}, schemas: "" };
+
+interface Case extends Preview {
+  name: string;
+  rules?: object;
+  /** The documents from which the code is generated, if they are wrapped. */
+  pasted?: [Props, Props];
+  action: string;
+  state?: Props;
+  inputsIn?: Props;
+}
+
+const users = (...passwords: string[]) => ({
+  users: passwords.map((password) => ({ name: password[0], password })),
+});
+const listed = (...names: string[]) => ({ users: names.map((name) => ({ name, uid: name })) });
+const SITE = { host: "db", port: 1, tls: true };
+
+const CASES: Case[] = [
+  {
+    name: "inputs fill missing and null keys, and only their names are recorded",
+    olds: applied({ a: 1, b: 2, auth: { pin: "81" } }, { id: 7, a: 1, b: null }),
+    news: { a: 1, b: 2, auth: { pin: "81" } },
+    action: "same",
+    state: {
+      id: 7,
+      a: 1,
+      b: 2,
+      auth: { pin: "81" },
+      _inputKeys: { a: true, b: false, auth: { pin: false } },
+    },
+    inputsIn: { a: 1, b: 2, auth: { pin: "81" } },
+  },
+  {
+    name: "a list element is never filled",
+    olds: applied({ zones: ["a", "b"] }, { zones: ["a"] }),
+    news: { zones: ["a", "b"] },
+    action: "update",
+    state: { zones: ["a"], _inputKeys: { zones: [true] } },
+  },
+  {
+    name: "a reordered list without a rule gets no passwords",
+    olds: applied(users("a1", "b2"), listed("b", "a")),
+    news: users("a1", "b2"),
+    action: "update",
+    state: { ...listed("b", "a"), _inputKeys: { users: [null, null] } },
+  },
+  {
+    name: "a foreign element of a set gets no password",
+    rules: { users: "set" },
+    olds: reread(applied(users("a1"), listed("a")), listed("z")),
+    news: users("a1"),
+    action: "update",
+    state: { ...listed("z"), _inputKeys: { users: [null] } },
+  },
+  {
+    name: "a refresh of an older state returns the response",
+    olds: reread(stored({ a: 1, pin: "81" }), { a: 2 }),
+    news: { a: 2 },
+    action: "same",
+    state: { a: 2 },
+  },
+  {
+    name: "a resource without inputs still records that",
+    olds: reread(applied({}, { id: 7 }), { id: 7, etag: 1 }),
+    news: {},
+    action: "same",
+    state: { id: 7, etag: 1, _inputKeys: {} },
+  },
+  {
+    name: "a member that a refresh adds to an unreturned object is no change",
+    olds: reread(applied({ net: { cidr: "a" } }, { id: 7 }), { net: { cidr: "a", uid: 1 } }),
+    news: { net: { cidr: "a" } },
+    action: "same",
+  },
+  {
+    name: "write-only excuses no added input",
+    rules: { snapshot: ["write-only", "immutable"] },
+    olds: applied({}, { id: 7 }),
+    news: { snapshot: "s-1" },
+    action: "replace",
+  },
+  {
+    name: "write-only excuses no member that is added to a kept JSON string",
+    rules: { spec: ["write-only", "json"] },
+    olds: applied({ spec: '{"a": 1}' }, { spec: "****" }),
+    news: { spec: '{"a": 1, "b": 2}' },
+    action: "update",
+  },
+  {
+    name: "write-only elements are all kept",
+    rules: { "keys[*]": "write-only" },
+    olds: applied({ keys: ["a"] }, { keys: [] }),
+    news: { keys: ["a", "b"] },
+    action: "update",
+    state: { keys: ["a"], _inputKeys: { keys: [false] } },
+  },
+  {
+    name: "computed still excuses a key inside a JSON string",
+    rules: { spec: "json", "spec.uid": "computed" },
+    olds: reread(applied({ spec: { a: 1 } }, { id: 7 }), { spec: '{"a": 1, "uid": 2}' }),
+    news: { spec: { a: 1 } },
+    action: "same",
+  },
+  {
+    name: "computed excuses an element that the service adds",
+    rules: { zones: "set", "zones[*]": "computed" },
+    olds: applied({ zones: ["a"] }, { zones: ["default", "a"] }),
+    news: { zones: ["a"] },
+    action: "same",
+  },
+  {
+    name: "computed excuses no element that the user removes",
+    rules: { zones: "set", "zones[*]": "computed" },
+    olds: applied({ zones: ["a", "b"] }, { zones: ["default", "a", "b"] }),
+    news: { zones: ["a"] },
+    action: "update",
+  },
+  {
+    name: "a null input leaves an optional, computed value to the service",
+    rules: { net: ["optional", "computed", "immutable"] },
+    olds: applied({ net: null }, { net: { cidr: "a" } }),
+    news: { net: null },
+    action: "same",
+  },
+  {
+    name: "setting such an input to null updates",
+    rules: { net: ["optional", "computed", "immutable"] },
+    olds: applied({ net: { cidr: "a" } }, { net: { cidr: "a" } }),
+    news: { net: null },
+    action: "update",
+  },
+  {
+    name: "wrapped inputs get their state in the same wrapper",
+    pasted: [SITE, { zoneId: "z", link: SITE }],
+    olds: applied({ zoneId: "z", link: { ...SITE, pin: "81" } }, { id: 7, ...SITE }),
+    news: { zoneId: "z", link: { ...SITE, pin: "81" } },
+    action: "same",
+    state: {
+      zoneId: "z",
+      link: { id: 7, ...SITE, pin: "81" },
+      _inputKeys: { zoneId: false, host: true, port: true, tls: true, pin: false },
+    },
+    inputsIn: { zoneId: "z", link: { ...SITE, pin: "81" } },
+  },
+  {
+    name: "unwrapped inputs are accepted too",
+    pasted: [SITE, { link: SITE }],
+    olds: applied(SITE, SITE),
+    news: { link: SITE },
+    action: "same",
+  },
+  {
+    name: "a second element beside a wrapped one is compared",
+    pasted: [SITE, { links: [SITE] }],
+    olds: applied({ links: [SITE] }, SITE),
+    news: { links: [SITE, SITE] },
+    action: "update",
+  },
+  {
+    name: "an older state that holds wrapped inputs is compared with those beside the wrapper",
+    pasted: [SITE, { zoneId: "z", link: SITE }],
+    olds: stored({ zoneId: "z", link: SITE }),
+    news: { link: SITE },
+    action: "update",
+  },
+  {
+    name: "a rule can name the wrapper",
+    rules: { "Queue.port": "immutable" },
+    pasted: [{ Queue: SITE }, SITE],
+    olds: applied(SITE, { Queue: SITE }),
+    news: { ...SITE, port: 2 },
+    action: "replace",
+  },
+];
+
+describe.each(PROVIDER_LANGUAGES)("in $language", ({ generate, preview }) => {
+  let results: PreviewResult[][];
+
+  beforeAll(async () => {
+    const runs = CASES.map(({ rules = {}, pasted: [old, now] = [{}, {}], olds, news }) => ({
+      source: generate(JSON.stringify({ "*": rules }), compare(old, now, { facts })),
+      previews: [{ olds, news }],
+    }));
+    results = await preview(runs);
+  });
+
+  test.for(CASES)("$name", (each) => {
+    const result = results[CASES.indexOf(each)]?.[0] as PreviewResult;
+    expect(actionOf(result)).toBe(each.action);
+    if (each.state) expect(result.state).toEqual(each.state);
+    if (each.inputsIn) expect(result.inputsIn).toEqual(each.inputsIn);
+  });
+
+  test("the header warns only about keys that the code does not rename", () => {
+    const header = (old: Props, now: Props) => generate({}, compare(old, now, { facts })).split("\n\n")[0];
+    expect(header({ Queue: SITE }, SITE)).toBe(header(SITE, SITE));
+    expect(header({ hostName: "a", portNumber: 1 }, { host_name: "a", port_number: 1 })).toMatchSnapshot();
+  });
+});

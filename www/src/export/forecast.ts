@@ -1,0 +1,89 @@
+// Says what the generated code does with the two documents, and what it costs to use it.
+
+import { html } from "lit";
+import type { Forecast, PredictedDiff } from "#package/codegen/forecast.js";
+import { code, enumerate, fromMarkup, joinRich, rich } from "#package/view/rich-text.js";
+import type { RichText } from "#package/view/types.js";
+import { button } from "../ui/fields.js";
+import { paragraph, richText, showIf, type View } from "../ui/text.js";
+
+const OUTPUTS = code("outputs()");
+
+const named = (properties: readonly string[]): RichText => enumerate(properties, code);
+
+function existingText({ changed, replaces }: PredictedDiff): RichText {
+  if (replaces.length > 0) return rich`is replaced (${named(replaces)}).`;
+  return changed.length > 0 ? rich`updates once (${named(changed)}).` : ["no change."];
+}
+
+function afterOutputsText({ changed, replaces }: PredictedDiff): RichText {
+  if (changed.length === 0) return ["no change."];
+
+  const effect =
+    replaces.length > 0 ? rich`replaces the resource (${named(replaces)})` : rich`updates ${named(changed)}`;
+  return rich`if Old is the response to New, every preview ${effect}.`;
+}
+
+function unansweredText({ replaces }: PredictedDiff): RichText {
+  const warning = replaces.length > 0 ? rich`That replaces existing resources (${named(replaces)}).` : [];
+  return joinRich([["Keys that only Old has count as removed until you say who sets them."], warning]);
+}
+
+function caveatText({ hidden, hasConvertedKeys, inferredType, sharesKeys }: Forecast): RichText {
+  return joinRich([
+    inferredType
+      ? rich`The code does not assume ${code(inferredType)}. Only keys that you mark force replacement.`
+      : [],
+    hasConvertedKeys ? ["Both results assume that you rename the keys of Old to those of New first."] : [],
+    sharesKeys ? [] : ["Old has no key of New, so no input is checked against the response."],
+    hidden.length > 0 ? rich`Neither result covers ${named(hidden)}, which the documents hide.` : [],
+  ]);
+}
+
+/** The costs that apply to these documents and rules. */
+export function costsOf(forecast: Forecast): RichText[] {
+  const { afterOutputs, hasUnreturned, hasWriteOnly, hasOutputs, hidden } = forecast;
+  const assumed = hasUnreturned ? "Removals and inputs that the service does not return" : "Removals";
+
+  const costs: [applies: boolean, text: string][] = [
+    [
+      true,
+      "`create`, `update` and `read` must use these functions. An existing resource benefits after its next update.",
+    ],
+    [
+      afterOutputs.changed.length > 0,
+      "A value that the service rewrites needs a rule: choose “Treat as equal” or “Returned in another form?” in its row.",
+    ],
+    [true, `${assumed} are assumed applied. Keys that are added elsewhere go unseen.`],
+    [hasWriteOnly, "`write-only` inputs are assumed applied, and their drift goes unseen."],
+    [hasOutputs, "Copy an output that only `create` returns into each later response, or it is erased."],
+    [
+      hasUnreturned || hasWriteOnly || hidden.length > 0,
+      "Inputs are stored, so pass passwords as secrets. List secrets that return under other names in `additionalSecretOutputs`.",
+    ],
+  ];
+  return costs.filter(([applies]) => applies).map(([, text]) => fromMarkup(text));
+}
+
+function toneOf({ changed, replaces }: PredictedDiff): string {
+  if (replaces.length > 0) return "destroy";
+  return changed.length > 0 ? "change" : "calm";
+}
+
+/** `toQuestion` closes the dialog, and shows the question about the keys that only Old has. */
+export function forecastView(forecast: Forecast, toQuestion: () => void): View {
+  const { existing, unanswered, afterOutputs } = forecast;
+  const result = (name: string, label: RichText, outcome: PredictedDiff, text: RichText) =>
+    html`<p class="result ${toneOf(outcome)}" data-result=${name}>${richText(label)}: <b>${richText(text)}</b></p>`;
+  const question = html`<p class="unanswered ${unanswered.replaces.length > 0 ? "destroy" : ""}">
+    ${richText(unansweredText(unanswered))} ${button("Answer", toQuestion, "link")}
+  </p>`;
+
+  return html`<div class="forecast">
+    ${result("existing", ["Existing resource, with Old as its state"], existing, existingText(existing))}
+    ${showIf(unanswered.changed.length > 0, question)}
+    ${result("after-outputs", rich`After ${OUTPUTS}`, afterOutputs, afterOutputsText(afterOutputs))}
+    ${paragraph("note", caveatText(forecast))}
+    <ul class="costs" aria-label="Costs">${costsOf(forecast).map((cost) => html`<li>${richText(cost)}</li>`)}</ul>
+  </div>`;
+}
