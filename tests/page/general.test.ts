@@ -35,6 +35,7 @@ describe("the topic", () => {
     expect(told.verdict.deleteBeforeReplace).toBe(deletesFirst);
     expect(await shown.page.locator(".stables").innerText()).toMatch(/bootstrap_url, created_at$/);
     if (edit === "retention left out") {
+      await shown.page.locator(".answer > summary", { hasText: "retention_ms" }).click();
       expect(await shown.page.getByRole("checkbox", { name: /^retention_ms "604800000"/ }).isChecked()).toBe(
         true,
       );

@@ -156,6 +156,7 @@ describe("the editors", () => {
       .poll(() => shown.marks("old"))
       .toEqual(['open: "n": "6",', 'open: "size": 1,', 'open: "gone": [', "open: 1", "open: ]"]);
     expect(await shown.marks("new")).toEqual(['open: "size": 2,', 'open: "n": 6']);
+    await shown.page.locator(".answer > summary").click();
     await shown.after(() => button("The service sets it").click());
     expect(await shown.marks("old", ".ignored")).toHaveLength(3);
   });
@@ -181,7 +182,7 @@ describe("the editors", () => {
 
   test("link a row to its lines, and a line to its row", async () => {
     await shown.compare(...PAIR);
-    await shown.row("size").locator("tr").focus();
+    await shown.row("size").locator("tr").first().focus();
     await expect.poll(() => shown.marks("old", ".linked")).toEqual(['open: "size": 1,']);
     await shown.row("n").locator(".key").click();
     await expect.poll(() => shown.marks("new", ".linked")).toEqual(['open: "n": 6']);
@@ -353,8 +354,8 @@ describe("the Mutability select", () => {
 
   test.each(["a", "a.*"])("overrides a rule inherited from %s", async (path) => {
     await shown.compare(
-      '{"a": {"b": 1}}',
-      '{"a": {"b": 2}}',
+      '{"a": {"b": 1}, "n": 1}',
+      '{"a": {"b": 2}, "n": 1}',
       JSON.stringify({ "*": { [path]: "immutable" } }),
     );
     expect(await texts(".nested .mutability option:checked")).toEqual([
@@ -408,6 +409,7 @@ describe("keys that only Old has", () => {
   const compare = (old: string, now: string, rules = "{}") => shown.compare(old, now, rules, null);
   const pressed = () => texts(".question [aria-pressed=true]");
 
+  const changeAnswer = () => shown.page.locator(".answer > summary").click();
   const listed = () => shown.attributes("[data-open-key]", "data-open-key");
   const checkbox = (key: string) => shown.page.locator(`[data-open-key="${key}"] input`);
 
@@ -419,8 +421,11 @@ describe("keys that only Old has", () => {
     const { counts } = await shown.after(() => button("The service sets them").press("Enter"));
     expect(counts.real).toBe(1);
     expect(await rules()).toEqual({ "*": { id: "computed", "a[*].c": ["optional", "computed"] } });
-    expect(await texts(".question :focus")).toEqual(await pressed());
+    await expect
+      .poll(() => texts(".question :focus"))
+      .toEqual([expect.stringMatching(/^The service sets id and .*Change$/s)]);
 
+    await shown.page.keyboard.press("Enter");
     expect((await shown.after(() => button("I removed them").click())).counts.real).toBe(3);
     await expect.poll(() => shown.attributes("tbody.row", "data-path")).toContain("a[0].c");
   });
@@ -437,6 +442,7 @@ describe("keys that only Old has", () => {
   test("are checked if Old is state, and get rules once one is unchecked", async () => {
     await compare('{"id": "x", "note": "y", "n": 1}', '{"n": 1}');
     await shown.after(() => shown.set({ oldIs: "state" }));
+    await changeAnswer();
     expect(await pressed()).toEqual(["The service sets them"]);
 
     await checkbox("note").click();
@@ -455,7 +461,10 @@ describe("keys that only Old has", () => {
   });
 
   test("leave their object a row, whose unchanged members can be classified", async () => {
-    await compare('{"plan": {"interval": "month", "meter": "none"}}', '{"plan": {"interval": "month"}}');
+    await compare(
+      '{"n": 1, "plan": {"interval": "month", "meter": "none"}}',
+      '{"n": 1, "plan": {"interval": "month"}}',
+    );
     await shown.page.getByRole("button", { name: "1 key unchanged in plan" }).click();
     await shown.after(() => shown.mutability("plan.interval").selectOption("immutable"));
 
@@ -476,6 +485,7 @@ describe("keys that only Old has", () => {
       "{}",
     );
     expect((await shown.after(() => button("The service sets them").click())).verdict.action).toBe("no-op");
+    await changeAnswer();
     expect((await shown.after(() => button("I removed them").click())).counts.real).toBe(700);
   });
 });

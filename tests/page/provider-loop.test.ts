@@ -61,6 +61,7 @@ test("answers by keyboard alone give a complete diff()", { tags: "journey" }, as
     if (key === "partitions") await shown.after(() => page.keyboard.press("ArrowDown"));
   }
   await shown.after(() => page.getByRole("button", { name: "Treat as equal" }).press("Enter"));
+  await page.locator(".answer > summary").press("Enter");
   for (const summary of await page.locator(".key-details summary").all()) await summary.press("Enter");
   for (const name of ["Unique: name", "Stable: bootstrap_url", "Stable: created_at"])
     await shown.after(() => page.getByRole("checkbox", { name }).press("Space"));

@@ -310,9 +310,9 @@ export class Shown {
       );
   }
 
-  /** A nested row shows only the end of its path. */
+  /** A nested row, and one in a wrapper, shows only the end of its path. */
   row(path: string) {
-    const nested = this.page.locator(`tbody.nested[data-path=${JSON.stringify(path)}]`);
+    const nested = this.page.locator(`tbody.row[data-path=${JSON.stringify(path)}]`);
     return this.page
       .locator("tbody.row")
       .filter({ has: this.page.locator(`th .path`, { hasText: exactly(path) }) })

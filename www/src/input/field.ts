@@ -98,7 +98,8 @@ function marksOf({ context: { analysis, navigation } }: InputController, id: Inp
 }
 
 function questionMarks({ pattern, ranges, isComputed }: QuestionKey): Mark[] {
-  const tone = isComputed ? "ignored is-skipped" : "open is-undecided";
+  // They are gray, so that the edit stands out.
+  const tone = `ignored ${isComputed ? "is-skipped" : "is-undecided"}`;
   const title = `${pattern}: ${isComputed ? "Set by the service" : "Only in Old"}`;
   return ranges.map((range) => ({ path: pattern, tone, isLinked: false, range, title }));
 }

@@ -6,6 +6,7 @@ import { isEditable } from "../engine/source.js";
 import type { ExportController } from "../export/controller.js";
 import type { InputController } from "../input/controller.js";
 import type { PairResult } from "../report/types.js";
+import { textWithoutWrapper, wrapperOf } from "../table/wrapper.js";
 import { button } from "../ui/fields.js";
 import { count, omitted, richText, showIf, type View } from "../ui/text.js";
 
@@ -26,17 +27,14 @@ export function fixView(input: InputController, exports: ExportController, pair:
       ? button("Copy corrected New", () => exports.copyCorrected(), style)
       : button(isWorkaround ? "Try the workaround" : "Try the fix", () => input.applyFix(), style);
 
-  // A `diff()` helps only those who write the provider. The Export menu always has it.
-  const generate = button("Generate diff()", () => exports.show("typescript"), isWorkaround ? "primary" : "");
   const actions = html`<p class="remedy-actions">
     ${input.isFixApplied ? button("Undo the fix", undo, "") : showIf(pair.canCorrect, correct)}
-    ${showIf(pair.isCustom && !input.isFixApplied, generate)}
   </p>`;
 
   return showIf(
     hasRemedy(input, pair),
     html`<div class="remedy">
-      <div class="gap">${showIf(input.isFixApplied, html`<p>The fix was applied to New.</p>`)} ${pair.fix.map(sectionView)}</div>
+      <div class="gap">${showIf(input.isFixApplied, html`<p>The fix was applied to New.</p>`)} ${pair.fix.map((section) => sectionView(section, wrapperOf(input.context)))}</div>
       ${showIf(!analysis.isSaved, actions)}
     </div>`,
   );
@@ -45,15 +43,22 @@ export function fixView(input: InputController, exports: ExportController, pair:
 const hasRemedy = (input: InputController, pair: PairResult): boolean =>
   pair.fix.length > 0 || input.isFixApplied;
 
-/** Without a fix, the button follows the table, so that it pushes no row out of view. */
+/** A `diff()` helps only those who write the provider. The Export menu always has it. */
 export function generateView(input: InputController, exports: ExportController, pair: PairResult): View {
   const { host, analysis } = input.context;
-  const isEditing = !analysis.isSaved && !host.compact && !host.readonly;
-  const generate = button("Generate diff()", () => exports.show("typescript"), "small");
-  return showIf(pair.isCustom && isEditing && !hasRemedy(input, pair), generate);
+  const isEmbedded = host.compact || host.readonly;
+  if (!pair.isCustom || analysis.isSaved || (isEmbedded && !hasRemedy(input, pair))) return null;
+
+  const leadsWithEdit = pair.canCorrect && !pair.fix.some((section) => section.isWorkaround);
+  return button("Generate diff()", () => exports.show("typescript"), leadsWithEdit ? "" : "primary");
 }
 
-function sectionView({ label, text, isWorkaround, edits: { items, omitted: hidden } }: PairFixSection): View {
+function sectionView(section: PairFixSection, wrapper: string): View {
+  const { label, isWorkaround } = section;
+  const text = textWithoutWrapper(section.text, wrapper);
+  const items = section.edits.items.map((edit) => textWithoutWrapper(edit, wrapper));
+  const hidden = section.edits.omitted;
+
   const list = (edits: readonly RichText[]) =>
     showIf(edits.length > 0, html`<ul>${edits.map((edit) => html`<li>${richText(edit)}</li>`)}</ul>`);
   if (isWorkaround && items.length > 1) {

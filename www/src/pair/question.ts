@@ -8,8 +8,10 @@ import { onlyInOldText } from "#package/view/pair/open-keys.js";
 import type { QuestionKey } from "../report/types.js";
 import type { RuleEditor } from "../rules/controller.js";
 import { stableCheckbox } from "../rules/mutability.js";
+import { isInWrapper, withoutWrapper, wrapperOf } from "../table/wrapper.js";
 import { region } from "../ui/fields.js";
 import { breakable, code, count, showIf, userText, type View } from "../ui/text.js";
+import { collapsedIfAnswered, type QuestionDisplay, UNNOTICED } from "./answered.js";
 
 /** Further keys are collapsed, so that the rows of the edited keys stay in view. */
 const MAX_KEYS = 6;
@@ -19,11 +21,13 @@ export function questionView(rules: RuleEditor, keys: readonly QuestionKey[]): V
 
   const { host, analysis } = rules.context;
   const isInteractive = !host.readonly && !analysis.isSaved;
+  const wrapper = wrapperOf(rules.context);
+  const prefix = keys.every(({ pattern }) => isInWrapper(pattern, wrapper)) ? wrapper : "";
   const list = (some: readonly QuestionKey[]) =>
     html`<ul>${repeat(
       some,
       ({ pattern }) => pattern,
-      (key) => keyView(rules, key, keys, isInteractive),
+      (key) => keyView(rules, key, keys, { isInteractive, prefix }),
     )}</ul>`;
 
   const shown = keys.length > MAX_KEYS + 1 ? MAX_KEYS : keys.length;
@@ -35,12 +39,16 @@ export function questionView(rules: RuleEditor, keys: readonly QuestionKey[]): V
     ${list(keys.slice(0, shown))}
     ${showIf(rest.length > 0, html`<details><summary>${count(rest.length, "more key")}</summary>${list(rest)}</details>`)}
     ${showIf(isInteractive, stableKeys(rules, keys))}`;
-  return region("Keys only in Old", "question", content);
+  return region(
+    "Keys only in Old",
+    "question",
+    collapsedIfAnswered(rules.context, keys, content, { isInteractive, prefix }),
+  );
 }
 
 function hint({ context }: RuleEditor, keys: readonly QuestionKey[], isInteractive: boolean): string {
   if (keys.some(({ isComputed }) => isComputed))
-    return "Checked keys are not compared while New omits them. If you set one and remove it later, that goes unnoticed.";
+    return `Checked keys are not compared while New omits them. ${UNNOTICED}`;
   if (context.host.oldIs === "inputs") return `${keys.length === 1 ? "It counts" : "They count"} as removed.`;
   if (isInteractive)
     return keys.length === 1 ? "Check it if the service sets it." : "Check those that the service sets.";
@@ -107,7 +115,7 @@ function keyView(
   rules: RuleEditor,
   key: QuestionKey,
   all: readonly QuestionKey[],
-  isInteractive: boolean,
+  { isInteractive, prefix }: QuestionDisplay,
 ): View {
   const { pattern, values, forcesReplace, isComputed } = key;
   const toggle = () =>
@@ -119,7 +127,7 @@ function keyView(
 
   return html`<li class=${forcesReplace ? "destroy replaces-if-removed" : ""} data-open-key=${pattern}><label>
     <input type="checkbox" .checked=${live(isComputed)} ?disabled=${!isInteractive || !rules.canEdit} @change=${toggle}>
-    <code class="pattern" dir="auto">${breakable(pattern)}</code>
+    <code class="pattern" dir="auto">${breakable(withoutWrapper(pattern, prefix))}</code>
     <code class="values" dir="auto" title=${values}>${userText(values)}</code>
     ${showIf(forcesReplace, html`<b>replaces if removed</b>`)}
   </label></li>`;

@@ -9,6 +9,7 @@ import { optionsInForce } from "../input/in-force.js";
 import type { PairResult, ResourceDetail } from "../report/types.js";
 import { differencesView } from "../table/table.js";
 import { unlistedKeysView } from "../table/unlisted-keys.js";
+import { textWithoutWrapper, withoutWrapper, wrapperOf } from "../table/wrapper.js";
 import { button, region } from "../ui/fields.js";
 import { code, richText, showIf, userText, type View } from "../ui/text.js";
 import { TONE } from "../ui/tone.js";
@@ -34,15 +35,20 @@ export function pairView(
 
   const replaces = detail.rows.items.flatMap((row) => (row.forcesReplace ? row.path : []));
   const [tone, symbol] = signOf(pair.sign);
+  const wrapper = wrapperOf(context);
   const reason = pair.reason.map((part) =>
     typeof part === "string" || !replaces.includes(part.code)
-      ? richText([part])
-      : button(code(part.code), () => context.navigation.toRow(part.code), "link replaces"),
+      ? richText(textWithoutWrapper([part], wrapper))
+      : button(
+          code(withoutWrapper(part.code, wrapper)),
+          () => context.navigation.toRow(part.code),
+          "link replaces",
+        ),
   );
   const verdict = html`<span class="sign" aria-hidden="true">${symbol}</span>
     <h2 data-actions=${pair.outcomes.map(({ action }) => action).join(" ")}>${pair.name}</h2>
     ${showIf(reason.length > 0, html`<p class="explanation">${reason}</p>`)}
-    ${showIf(!context.host.readonly, stagesView(pair.stages))}`;
+    <div class="beside">${showIf(!context.host.readonly, stagesView(pair.stages))}${generateView(input, exports, pair)}</div>`;
 
   const options = context.analysis.isSaved ? [] : optionsInForce(context.host);
   return html`<div class="detail pair">
@@ -51,7 +57,6 @@ export function pairView(
     ${differencesView(rules, detail, pair.spellings)}
     <div class="foot">
       ${unlistedKeysView(context, detail)} <p class="basis">${userText(pair.basis)}${showIf(options.length > 0, ` Options: ${options.join(", ")}.`)}</p>
-      ${generateView(input, exports, pair)}
       ${showIf(stables.length > 0, html`<p class="stables">Known before apply: ${userText(stables.join(", "))}</p>`)}
     </div>
   </div>`;

@@ -4,7 +4,6 @@ import { html } from "lit";
 import { live } from "lit/directives/live.js";
 import type { Family, InnerRule, Suggestion } from "whyreplace";
 import { CATALOGUE } from "whyreplace/catalogue";
-import { withWildcards } from "#package/text/path-syntax.js";
 import { textFor } from "#package/text/strings.js";
 import type { RuleEdit } from "../engine/rule-edits.js";
 import type { Row } from "../report/types.js";
@@ -16,7 +15,13 @@ import { answerPath, flagCheckboxes } from "./mutability.js";
 
 const GRADE = { certain: "Safe", likely: "Conditional", ask: "Needs confirmation" };
 
-const editButton = (rules: RuleEditor, edit: RuleEdit, label: string, target: string, style = "small") =>
+export const editButton = (
+  rules: RuleEditor,
+  edit: RuleEdit,
+  label: string,
+  target: string,
+  style = "small",
+) =>
   html`<button class=${style} ?disabled=${!rules.canEdit} @click=${() => rules.edit(edit)}>${label}${screenReaderText(target)}</button>`;
 
 export function ruleControls(rules: RuleEditor, row: Row): View {
@@ -99,17 +104,7 @@ export function equalityControls(rules: RuleEditor, { path, suggestion, class: k
     return html`<small class="rule">${userText(keywords.join(", "))} · ${undo}</small>`;
   }
   if (kind !== "real" || suggestion === null) return null;
-  return editButton(rules, { suggestions: [suggestion] }, "Treat as equal", `: ${path}`);
-}
 
-/** Offers to stop comparing a key that only New has. It is never offered in bulk, because a new key is usually an edit. */
-export function writeOnlyControl(rules: RuleEditor, row: Row): View {
-  const path = withWildcards(row.path);
-  const keywords = [...rules.keywordsAt(path, "scope"), "write-only"];
-  return editButton(rules, { path, keywords, families: ["scope"] }, "Never returned?", ` ${path}`, "link");
-}
-
-export function undoWriteOnlyControl(rules: RuleEditor, path: string): View {
-  const keywords = rules.keywordsAt(path, "scope").filter((keyword) => keyword !== "write-only");
-  return editButton(rules, { path, keywords, families: ["scope"] }, "Undo", ` the rule for ${path}`, "link");
+  const label = suggestion.left > 0 ? "Normalize" : "Treat as equal";
+  return editButton(rules, { suggestions: [suggestion] }, label, `: ${path}`);
 }

@@ -5,6 +5,7 @@ import { live } from "lit/directives/live.js";
 import { firstSegments } from "#package/text/path-syntax.js";
 import { withoutComputedKeywords } from "../engine/computed-keywords.js";
 import type { Row } from "../report/types.js";
+import { isInWrapper, wrapperOf } from "../table/wrapper.js";
 import { inputValue } from "../ui/fields.js";
 import { showIf, type View } from "../ui/text.js";
 import type { RuleEditor } from "./controller.js";
@@ -81,9 +82,9 @@ function inheritedAnswer(
   { path, effect, nesting }: ClassifiedKey,
 ): string | undefined {
   const { pair } = context.analysis.result ?? {};
-  const cost = pair?.topLevel?.keys.find(
-    (each) => each.path === (nesting?.parent ?? firstSegments(path, 1)),
-  )?.cost;
+  const depth = isInWrapper(path, wrapperOf(context)) ? 2 : 1;
+  const parent = nesting?.parent ?? firstSegments(path, depth);
+  const cost = pair?.topLevel?.keys.find((each) => each.path === parent)?.cost;
   if (cost) return `${CHOICES.get(cost) ?? cost} (inherited)`;
 
   const coverage = pair?.inferred ?? pair?.coverage;

@@ -8,6 +8,7 @@ import { matchingSelect } from "../rules/matching.js";
 import { mutabilitySelect } from "../rules/mutability.js";
 import { breakable, count, screenReaderText, showIf, userText, type View } from "../ui/text.js";
 import { membersButton } from "./unchanged.js";
+import { keyName } from "./wrapper.js";
 
 /** The heading of the rows below a top-level key. */
 export interface ParentLine {
@@ -52,7 +53,7 @@ export function parentView(rules: RuleEditor, line: ParentLine, width: number, i
   const contents = contentsView(rules, path, isInteractive, line.isReordered);
   return html`<tbody class="parent" data-key=${path}>
     <tr>
-      <th scope="row"><code class="path" dir="auto">${breakable(path)}</code></th>
+      <th scope="row"><code class="path" dir="auto">${keyName(rules.context, path)}</code></th>
       <td colspan=${width - (isInteractive ? 2 : 1)} class="note">${contents}${membersButton(rules.context, path, " · ")}</td>
       ${showIf(isInteractive, html`<td data-label="Mutability"><div>${mutabilitySelect(rules, { path })}</div></td>`)}
     </tr>

@@ -4,27 +4,19 @@ import { html } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import type { FieldAction, ValueChange } from "whyreplace";
 import type { TopLevelKey } from "#package/bridge/source.js";
+import { differenceOf, isEditedMismatch } from "#package/model/differences.js";
 import { lacksValues, SPELLING_LABEL } from "#package/model/labels.js";
-import { withWildcards } from "#package/text/path-syntax.js";
 import { textFor } from "#package/text/strings.js";
 import { forcingCaption } from "#package/view/captions.js";
 import { isPossibleCause } from "#package/view/values/attribute.js";
 import { type Column, PAGE_SIZE, type ResourceDetail, type Row, SIDES } from "../report/types.js";
 import type { RuleEditor } from "../rules/controller.js";
-import { equalityControls, ruleControls, undoWriteOnlyControl, writeOnlyControl } from "../rules/controls.js";
+import { equalityControls, ruleControls } from "../rules/controls.js";
 import { mutabilitySelect } from "../rules/mutability.js";
+import { writeOnlyControls } from "../rules/write-only.js";
 import type { Context } from "../ui/context.js";
 import { region } from "../ui/fields.js";
-import {
-  breakable,
-  count,
-  message,
-  number,
-  screenReaderText,
-  showIf,
-  userText,
-  type View,
-} from "../ui/text.js";
+import { count, message, number, screenReaderText, showIf, userText, type View } from "../ui/text.js";
 import { showInEditor, showMoreRows, toggled, toggleRow } from "./actions.js";
 import { rowLabel, symbolOf, toneOf } from "./diagnosis.js";
 import {
@@ -40,6 +32,8 @@ import {
 import { rowDetailView } from "./row-detail.js";
 import { memberRows, unchangedKeys, unchangedRows } from "./unchanged.js";
 import { contextView, elementsView, lineDiff, REDACTED, valueView } from "./value.js";
+import { hasEffects, widthClass } from "./widths.js";
+import { keyName, liftedRow, wrapperHeading, wrapperOf } from "./wrapper.js";
 
 /** A longer list is described instead of printed. */
 const MAX_LIST_LENGTH = 60;
@@ -60,6 +54,8 @@ interface Table {
   columns: { id: Column; name: string }[];
   /** Whether rows have the controls that determine the verdict on two documents. */
   isInteractive: boolean;
+  /** Whether the column of effects is visible. Screen readers always have it. */
+  showsEffects: boolean;
 }
 
 export function differencesView(
@@ -68,11 +64,14 @@ export function differencesView(
   spellings: readonly ValueChange[] = [],
 ): View {
   const { analysis } = rules.context;
-  const { items, omitted } = detail.rows;
+  const { omitted } = detail.rows;
+  const wrapper = wrapperOf(rules.context);
+  const items = detail.rows.items.map((row) => liftedRow(row, wrapper));
   const names = detail.section === "drift" ? DRIFT_COLUMN_NAME : COLUMN_NAME;
   const ids: readonly Column[] = detail.isThreeWay ? [...SIDES, "remote"] : SIDES;
   const columns = ids.map((id) => ({ id, name: names[id] }));
-  const table = { rules, detail, columns, isInteractive: detail.change === null && !analysis.isSaved };
+  const isInteractive = detail.change === null && !analysis.isSaved;
+  const table = { rules, detail, columns, isInteractive, showsEffects: hasEffects(items) };
 
   const visible = items.filter((row) => !row.collapsed);
   const collapsed = items.filter((row) => row.collapsed);
@@ -88,6 +87,7 @@ export function differencesView(
 
   const unchanged = detail.isThreeWay ? [] : unchangedKeys(rules.context);
   const content = [
+    wrapperHeading(wrapper),
     tableView(table, "Differences", visible, spellings, unchanged),
     showIf(collapsed.length > 0, hidden),
     showIf(omitted > 0, more),
@@ -124,22 +124,32 @@ function tableView(
   const render = (line: ParentLine | RowLine | MembersLine) => {
     if ("row" in line) return rowView(table, line, headings.length);
     if ("parent" in line) return parentView(table.rules, line, headings.length, table.isInteractive);
-    return memberRows(table.rules, line.membersOf, valueColumns);
+    return memberRows(table.rules, line.membersOf, valueColumns, table.showsEffects);
   };
-  return html`<table part="table">
+  const layout = {
+    "three-way": table.detail.isThreeWay,
+    interactive: table.isInteractive,
+    "without-effects": !table.showsEffects,
+  };
+  return html`<table part="table" class=${classNames(layout)}>
     <caption class="visually-hidden">${caption}</caption>
-    <thead><tr>${headings.map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
+    <thead><tr>${headings.map((name) => html`<th scope="col" class=${name.startsWith("Effect") ? "effects" : ""}><div>${name}</div></th>`)}</tr></thead>
     ${repeat(nestedLines(rows), keyOf, render)}
-    ${spellings.map((spelling) => spellingRow(spelling, headings.length))}
-    ${unchangedRows(table.rules, unchanged, valueColumns)}
+    ${spellings.map((spelling) => spellingRow(table.rules.context, spelling, headings.length))}
+    ${unchangedRows(table.rules, unchanged, valueColumns, table.showsEffects)}
   </table>`;
 }
 
 const cell = (label: string, content: View, span = 1): View =>
   html`<td data-label=${label} colspan=${span}><div>${content}</div></td>`;
 
-const pathView = (path: string): View =>
-  html`<code class="path" dir="auto">${path === "" ? html`<i>(entire value)</i>` : breakable(path)}</code>`;
+const classNames = (states: Readonly<Record<string, boolean>>): string =>
+  Object.keys(states)
+    .filter((name) => states[name])
+    .join(" ");
+
+const pathView = (context: Context, path: string): View =>
+  html`<code class="path" dir="auto">${path === "" ? html`<i>(entire value)</i>` : keyName(context, path)}</code>`;
 
 function rowView(table: Table, line: RowLine, width: number): View {
   const { row, above } = line;
@@ -159,10 +169,11 @@ function rowView(table: Table, line: RowLine, width: number): View {
     continued: above !== undefined,
     linked: row.path === navigation.linkedPath,
   };
-  const classes = Object.entries(states).flatMap(([name, isOn]) => (isOn ? name : []));
+  const values = table.columns.map(({ id }) => row[id]?.text);
+  const classes = [classNames(states), detail.change === null ? widthClass(values, table.showsEffects) : ""];
 
   const isListed = row.nesting !== undefined && row.group === null;
-  const name = isListed ? nestedKeyView(line) : pathView(row.label ?? row.path);
+  const name = isListed ? nestedKeyView(line) : pathView(rules.context, row.label ?? row.path);
   // Alt+Enter does this from the keyboard, so the key is no tab stop.
   const key = html`<button class="key" tabindex="-1" title="Show in the editor"
     @click=${() => showInEditor(rules.context, row)}>${name}</button>`;
@@ -182,6 +193,7 @@ function rowView(table: Table, line: RowLine, width: number): View {
       ${showIf(detail.change === null, cell("Effect", showIf(!repeats, effectView(row))))}
       ${showIf(isInteractive, cell("Mutability", showIf(hasAnswer, [mutabilitySelect(rules, row), coverageNote(row)])))}
     </tr>
+    ${showIf(hasEditor && !repeats, writeOnlyRow(rules, row, width))}
     ${isOpen ? expandedRow(rules, row, width) : null}
   </tbody>`;
 }
@@ -189,19 +201,13 @@ function rowView(table: Table, line: RowLine, width: number): View {
 const hasSameOutcome = (row: Row, other: Row): boolean =>
   rowLabel(row) === rowLabel(other) && row.effect?.text === other.effect?.text && row.positions === undefined;
 
-function diagnosisCell(table: Table, row: Row): View {
-  const { rules, isInteractive } = table;
-  const control = isInteractive && !rules.context.host.readonly ? neverReturnedControl(rules, row) : null;
-  return html`${diagnosis(rules.context, row)} ${control} ${evidence(table, row)} ${positionsButton(rules.context, row)}`;
-}
+const diagnosisCell = (table: Table, row: Row): View =>
+  html`${diagnosis(table.rules.context, row)} ${evidence(table, row)} ${positionsButton(table.rules.context, row)}`;
 
-/** Marks a key that only New has as never returned, or takes that back. */
-function neverReturnedControl(rules: RuleEditor, row: Row): View {
-  if (row.isOnlyInNew) return writeOnlyControl(rules, row);
-
-  const path = withWildcards(row.path);
-  const isWriteOnly = row.class === "ignored" && rules.keywordsAt(path, "scope").includes("write-only");
-  return isWriteOnly ? undoWriteOnlyControl(rules, path) : null;
+/** The offer and its condition get a line of their own. */
+function writeOnlyRow(rules: RuleEditor, row: Row, width: number): View {
+  const controls = writeOnlyControls(rules, row);
+  return controls && html`<tr class="offer"><td colspan=${width}>${controls}</td></tr>`;
 }
 
 const effectView = ({ effect }: Row): View =>
@@ -217,12 +223,12 @@ function expandedRow(rules: RuleEditor, row: Row, width: number): View {
 }
 
 /** An informational row, which does not affect the verdict. */
-function spellingRow(spelling: ValueChange, width: number): View {
+function spellingRow(context: Context, spelling: ValueChange, width: number): View {
   const value = (text?: string | null) =>
     html`<code class="value" dir="auto">${userText(text ?? REDACTED)}</code>`;
   return html`<tbody class="row spelling ignored" data-path=${spelling.path} part="row">
     <tr tabindex="-1">
-      <th scope="row">${pathView(spelling.path)}</th>
+      <th scope="row">${pathView(context, spelling.path)}</th>
       ${SIDES.map((side) => cell(COLUMN_NAME[side], value(spelling[side]?.text)))}
       ${cell("Diagnosis", html`<span class="badge class" part="badge">${SPELLING_LABEL}</span>`, width - 3)}
     </tr>
@@ -253,8 +259,10 @@ function valueCells(table: Table, row: Row, isOpen: boolean): View {
 }
 
 /** Whether a description says more than both values: for a long list, or a change inside an embedded document. */
-function isSummarized({ positions, old, new: now, cause, suggestion }: Row): boolean {
+function isSummarized(row: Row): boolean {
+  const { positions, old, new: now, cause, suggestion } = row;
   if (positions) return [old, now].some((list) => list?.text == null || list.text.length > MAX_LIST_LENGTH);
+  if (isEditedMismatch(differenceOf(row))) return false;
   return (suggestion?.left ?? 0) > 0 || (cause === "layout" && (suggestion?.inside.length ?? 0) > 0);
 }
 

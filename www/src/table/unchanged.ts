@@ -4,20 +4,23 @@ import { html } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import type { TopLevelKey } from "#package/bridge/source.js";
 import type { RuleEditor } from "../rules/controller.js";
-import { undoWriteOnlyControl } from "../rules/controls.js";
 import { flagDetails, mutabilitySelect } from "../rules/mutability.js";
+import { isWriteOnly, writeOnlyNote } from "../rules/write-only.js";
 import type { Context } from "../ui/context.js";
 import { button } from "../ui/fields.js";
 import { breakable, count, screenReaderText, showIf, userText, type View } from "../ui/text.js";
 import { toggled } from "./actions.js";
+import { widthClass } from "./widths.js";
+import { keyName, wrapperOf } from "./wrapper.js";
 
 const MAX_ROWS = 8;
 
 /** The top-level keys that the user can classify. */
-function classifiableKeys({ host, analysis }: Context): TopLevelKey[] {
+function classifiableKeys(context: Context): TopLevelKey[] {
+  const { host, analysis } = context;
   const pair = analysis.result?.pair;
   if (host.compact || host.readonly || !pair?.isCustom) return [];
-  return pair.topLevel?.keys ?? [];
+  return pair.topLevel?.keys.filter(({ path }) => path !== wrapperOf(context)) ?? [];
 }
 
 /** The keys of New that have no other row. Those that Old lacks come first, so that an answer about them stays in view. */
@@ -35,6 +38,7 @@ export function unchangedRows(
   rules: RuleEditor,
   keys: readonly TopLevelKey[],
   columns: readonly string[],
+  showsEffects: boolean,
 ): View {
   const { analysis, navigation } = rules.context;
   const shown = analysis.selection.showsAllKeys ? keys : keys.slice(0, MAX_ROWS);
@@ -43,8 +47,9 @@ export function unchangedRows(
       path: key.path,
       cells: valueCells(rules.context, key, columns),
       diagnosis: diagnosisOf(rules, key),
+      width: widthClass([key.value], showsEffects),
     }),
-    memberRows(rules, key.path, columns),
+    memberRows(rules, key.path, columns, showsEffects),
   ];
 
   const showAll = async () => {
@@ -65,8 +70,7 @@ function diagnosisOf(rules: RuleEditor, { path, isUnchanged, isInOld }: TopLevel
   if (isUnchanged) return flagDetails(rules, path, "Unchanged");
   if (isInOld) return flagDetails(rules, path, "More keys in Old");
 
-  const isWriteOnly = rules.keywordsAt(path, "scope").includes("write-only");
-  return isWriteOnly ? html`Never returned · ${undoWriteOnlyControl(rules, path)}` : "Not compared";
+  return isWriteOnly(rules, path) ? ["Never returned", writeOnlyNote(rules, path, true)] : "Not compared";
 }
 
 function valueCells(context: Context, key: TopLevelKey, columns: readonly string[]): View {
@@ -87,13 +91,16 @@ interface KeyRow {
   parent?: string;
   cells: View;
   diagnosis: View;
+  /** The CSS class for a long value. */
+  width: string;
 }
 
-function keyRow(rules: RuleEditor, { path, parent = "", cells, diagnosis }: KeyRow): View {
-  const name = path.slice(parent.length).replace(/^\./, "");
-  return html`<tbody class="unchanged ${parent && "member"}" data-key=${path}>
+function keyRow(rules: RuleEditor, { path, parent = "", cells, diagnosis, width }: KeyRow): View {
+  const name =
+    parent === "" ? keyName(rules.context, path) : breakable(path.slice(parent.length).replace(/^\./, ""));
+  return html`<tbody class="unchanged ${parent && "member"} ${width}" data-key=${path}>
     <tr>
-      <th scope="row"><code dir="auto">${breakable(name)}</code></th>
+      <th scope="row"><code dir="auto">${name}</code></th>
       ${cells}
       <td colspan="2">${diagnosis}</td>
       <td data-label="Mutability">${mutabilitySelect(rules, { path })}</td>
@@ -116,7 +123,12 @@ export function membersButton(context: Context, parent: string, separator: strin
     >${count(total, "key")} unchanged${screenReaderText(` in ${parent}`)}</button>`;
 }
 
-export function memberRows(rules: RuleEditor, parent: string, columns: readonly string[]): View {
+export function memberRows(
+  rules: RuleEditor,
+  parent: string,
+  columns: readonly string[],
+  showsEffects: boolean,
+): View {
   if (!expandedKeys(rules.context).includes(parent)) return null;
 
   return membersOf(rules.context, parent).map(({ path, value }) =>
@@ -125,6 +137,7 @@ export function memberRows(rules: RuleEditor, parent: string, columns: readonly 
       parent,
       cells: scalarCells(value, columns),
       diagnosis: flagDetails(rules, path, "Unchanged"),
+      width: widthClass([value], showsEffects),
     }),
   );
 }

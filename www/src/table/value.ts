@@ -2,6 +2,7 @@ import { html } from "lit";
 import { contextCaptions, diagnosisCaption } from "#package/view/captions.js";
 import { plainText } from "#package/view/rich-text.js";
 import type { AttributeView, DiffLine, Truncated, ValueSpan } from "#package/view/types.js";
+import { withWholeIdentifiers } from "#package/view/values/identifiers.js";
 import { commonWordEnds } from "#package/view/values/text-diff.js";
 import { type Column, type Row, valueKey } from "../report/types.js";
 import type { Context } from "../ui/context.js";
@@ -69,5 +70,5 @@ function highlight(text: string, other: string): ValueSpan[] {
   const isSimilar = text !== other && 2 * (prefix + suffix) >= Math.max(text.length, other.length);
   const end = text.length - suffix;
   const parts = isSimilar ? [text.slice(0, prefix), text.slice(prefix, end), text.slice(end)] : [text];
-  return parts.map((text, index) => ({ text, changed: index === 1 }));
+  return withWholeIdentifiers(parts.map((text, index) => ({ text, changed: index === 1 })));
 }

@@ -1,0 +1,85 @@
+// The export dialog says what the generated code does with the pasted documents, and rows offer write-only with its condition.
+/** @module-tag browser */
+
+import { beforeEach, expect, test } from "vitest";
+import { Site, violations } from "../support/browser/page.js";
+import { actionOf, applied, PROVIDER_LANGUAGES, type Props, stored } from "../support/provider-calls.js";
+
+const site = await Site.open();
+const shown = await site.tab();
+const { page } = shown;
+beforeEach(() => site.page());
+
+const button = (name: string) => page.getByRole("button", { name, exact: true });
+const texts = async (selector: string) =>
+  (await page.locator(selector).allInnerTexts()).map((text) => text.replace(/\s+/g, " ").trim());
+const compare = (old: Props, now: Props, rules = {}) =>
+  shown.compare(JSON.stringify(old), JSON.stringify(now), JSON.stringify({ "*": rules }), null);
+
+const ACTION_OF_TONE = { calm: "same", change: "update", destroy: "replace" };
+
+/** Opens the dialog, and checks both of its results by running the code in each language. Returns its statements. */
+async function statementsFor(old: Props, now: Props): Promise<string[]> {
+  await button("Generate diff()").click();
+  for (const { language, preview } of PROVIDER_LANGUAGES) {
+    await page.getByRole("tab", { name: language }).click();
+    const source = await page.locator(`pre.preview[aria-label=${language}]`).innerText();
+    const previews = [stored(old), applied(now, old)].map((olds) => ({ olds, news: now }));
+    const [results = []] = await preview([{ source, previews }]);
+
+    const tones = await shown.attributes(".forecast .result", "class");
+    const stated = tones.map((tone) => ACTION_OF_TONE[tone?.split(" ")[1] as keyof typeof ACTION_OF_TONE]);
+    expect(results.map(actionOf)).toEqual(stated);
+  }
+
+  const statements = await texts(".forecast > p");
+  await page.keyboard.press("Escape");
+  return statements;
+}
+
+test("both results follow the answers, and are what the code returns", async () => {
+  const old = { id: 7, host: "db", net: { cidr: "a", uid: 1 }, ttl: "60", token: "****" };
+  const now = { link: { host: "db", net: { cidr: "a" }, ttl: 60, token: "t-1" } };
+  await compare(old, now, { net: "immutable" });
+  const unanswered = await statementsFor(old, now);
+
+  await shown.after(() => button("The service sets them").click());
+  await shown.after(() => button("Returned in another form? token").click());
+  expect({ unanswered, answered: await statementsFor(old, now) }).toMatchSnapshot();
+});
+
+test("the dialog leads to an unanswered question", async () => {
+  await compare({ id: 7, size: 1 }, { size: 1 });
+  await button("Generate diff()").click();
+  await button("Answer").waitFor();
+  expect(await violations(shown)).toEqual([]);
+
+  await button("Answer").click();
+  await page.locator(".question:focus").waitFor();
+});
+
+test("write-only is offered with its condition, where no suggestion works", async () => {
+  await compare({ size: "1", mode: "A", zones: ["a"] }, { size: 1, mode: "b", zones: ["a", "b"], pin: 1 });
+  const offers = await texts(".write-only");
+  expect(await shown.attributes("tbody:has(.write-only)", "data-path")).toEqual(["mode", "zones[1]", "pin"]);
+
+  for (const name of ["Returned in another form? zones", "Never returned? pin"])
+    await shown.after(() => button(name).click());
+  expect(JSON.parse(await shown.rules())).toEqual({ "*": { zones: "write-only", pin: "write-only" } });
+  expect(await shown.row("zones[1]").getAttribute("data-class")).toBe("real");
+  expect({ offers, notes: await texts(".write-only") }).toMatchSnapshot();
+});
+
+test("an inferred type hides no button, and the code has the conversion that its facts would make", async () => {
+  const old = { function_name: "a", role: "r", handler: "h", memory_size: 512, runtime: "python3.12" };
+  const now = { ...old, memory_size: "512" };
+  await shown.set({ infersType: true });
+  await compare(old, now);
+  await page.getByText("Inferred from the keys").waitFor();
+
+  expect(await statementsFor(old, now)).toEqual([
+    expect.stringMatching(/no change/),
+    expect.stringMatching(/no change/),
+    expect.stringContaining("aws_lambda_function"),
+  ]);
+});

@@ -1,0 +1,69 @@
+// The controls that write `write-only` for one row. They are never offered in bulk, because most differences are edits.
+
+import { html } from "lit";
+import { isElementSegment, segmentsOf, withWildcards } from "#package/text/path-syntax.js";
+import type { Row } from "../report/types.js";
+import { code, type View } from "../ui/text.js";
+import type { RuleEditor } from "./controller.js";
+import { editButton } from "./controls.js";
+
+const CONDITION = "Edits are missed unless the provider stores this input.";
+
+export function writeOnlyControls(rules: RuleEditor, row: Row): View {
+  const path = inputPath(row);
+  if (path === "" || row.group !== null) return null;
+
+  const isNeverReturned = row.class === "ignored";
+  const isSet = isWriteOnly(rules, path) && (isNeverReturned || row.class === "real");
+  if (isSet) return writeOnlyNote(rules, path, isNeverReturned);
+  if (row.isOnlyInNew) return offer(rules, path, "Never returned?");
+  return isCustom(rules) && mayBeRewritten(row) ? offer(rules, path, "Returned in another form?") : null;
+}
+
+export const isWriteOnly = (rules: RuleEditor, path: string): boolean =>
+  rules.keywordsAt(path, "scope").includes("write-only");
+
+const isCustom = ({ context }: RuleEditor): boolean => context.analysis.result?.pair?.isCustom === true;
+
+/** The key that holds a row's value, in every element around it. For a list element, that is its list. */
+function inputPath({ path }: Row): string {
+  const segments = segmentsOf(path);
+  while (isElementSegment(segments.at(-1) ?? "")) segments.pop();
+  return withWildcards(segments.join(""));
+}
+
+/** Whether both sides have the key, and no suggested rule makes its values equal. */
+function mayBeRewritten(row: Row): boolean {
+  const { kind, steps, suggestion, reallyChanges } = row;
+  const isOneSidedKey = (kind === "add" || kind === "delete") && typeof steps.at(-1) === "string";
+  const hasWorkingSuggestion =
+    suggestion?.left === 0 && suggestion.grade !== "ask" && reallyChanges !== "yes";
+  const isInput = !row.isEngineKey && row.embedded === null;
+  return row.class === "real" && isInput && !isOneSidedKey && !hasWorkingSuggestion;
+}
+
+function offer(rules: RuleEditor, path: string, label: string): View {
+  const keywords = [...rules.keywordsAt(path, "scope"), "write-only"];
+  return html`<span class="write-only">
+    ${editButton(rules, { path, keywords, families: ["scope"] }, label, ` ${path}`, "link")}
+    <small class="condition">${CONDITION}</small>
+  </span>`;
+}
+
+/** Says what the rule does, and takes it back. */
+export function writeOnlyNote(rules: RuleEditor, path: string, isNeverReturned: boolean): View {
+  const keywords = rules.keywordsAt(path, "scope").filter((keyword) => keyword !== "write-only");
+  const undo = editButton(
+    rules,
+    { path, keywords, families: ["scope"] },
+    "Undo",
+    ` the rule for ${path}`,
+    "link",
+  );
+
+  const limit = isNeverReturned ? "The rule matters only for existing resources, where" : "Without it,";
+  const effect = isCustom(rules)
+    ? html`${code("outputs()")} keeps your input. ${limit} edits are missed.`
+    : CONDITION;
+  return html`<span class="write-only"><small class="condition">${effect} ${undo}</small></span>`;
+}

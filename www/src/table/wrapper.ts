@@ -1,0 +1,46 @@
+// A wrapper that both documents have is named once, and its members take the place of top-level keys.
+
+import { html } from "lit";
+import { firstSegments, segmentsOf } from "#package/text/path-syntax.js";
+import type { RichText } from "#package/view/types.js";
+import type { Row } from "../report/types.js";
+import type { Context } from "../ui/context.js";
+import { breakable, code, showIf, userText, type View } from "../ui/text.js";
+
+/** Empty if there is none. */
+export const wrapperOf = ({ analysis }: Context): string => analysis.result?.pair?.topLevel?.wrapper ?? "";
+
+export const isInWrapper = (path: string, wrapper: string): boolean =>
+  path !== wrapper && firstSegments(path, 1) === wrapper;
+
+export const withoutWrapper = (path: string, wrapper: string): string =>
+  isInWrapper(path, wrapper) ? path.slice(wrapper.length).replace(/^\./, "") : path;
+
+/** Shortens the paths that a sentence names. */
+export const textWithoutWrapper = (text: RichText, wrapper: string): RichText =>
+  text.map((part) => (typeof part === "string" ? part : { code: withoutWrapper(part.code, wrapper) }));
+
+/** Nests a row under a member of the wrapper. Its paths stay whole, because rules need them. */
+export function liftedRow(row: Row, wrapper: string): Row {
+  const { nesting } = row;
+  if (nesting?.parent !== wrapper) return row;
+
+  const isMember = segmentsOf(nesting.pattern).length === 2;
+  return {
+    ...row,
+    nesting: isMember ? undefined : { ...nesting, parent: firstSegments(nesting.pattern, 2) },
+  };
+}
+
+export const wrapperHeading = (wrapper: string): View =>
+  showIf(wrapper !== "", html`<p class="wrapper note">Keys in ${code(wrapper)}</p>`);
+
+/** A path as the table names it. */
+export function keyName(context: Context, path: string): View {
+  const wrapper = wrapperOf(context);
+  const isOutside = wrapper !== "" && !isInWrapper(path, wrapper);
+  return [
+    breakable(withoutWrapper(path, wrapper)),
+    showIf(isOutside, html` <small class="outside">(outside ${userText(wrapper)})</small>`),
+  ];
+}
