@@ -16,6 +16,7 @@ const BROWSERS = {
 };
 
 const { terraformPlan } = await typed("tests/support/browser/plan.ts");
+const { grantingTemplate } = await typed("tests/support/risky-plans.ts");
 
 /** How long something may take to be seen, in ms. */
 const PATIENCE = 10_000;
@@ -79,6 +80,17 @@ const JOURNEYS = {
       click(".resource .address", "store_topic.renamed"),
       { [OPENED]: "store_topic.renamed", ".detail tbody.row": /^name forces replacement "a" "b"/ },
     ],
+  ],
+  "two templates give way to their risks": [
+    [click("button", "Clear"), { "#old-field:focus": "" }],
+    [paste(grantingTemplate("s3:GetObject")), { ".waiting": /New/ }],
+    [click("#new-field"), { "#new-field:focus": "" }],
+    [
+      paste(grantingTemplate("s3:PutObject")),
+      { ".plan-summary:focus .risks": /Role/, ".sentence[data-change=removed]": /removed.*s3:GetObject/ },
+    ],
+    [click(".risks .link"), { [OPENED]: "Policy" }],
+    [click("#editors"), { "#old-field:focus": /Resources|Policy/ }],
   ],
   "a plan is read with the keyboard alone": [
     [paste(terraformPlan()), { ".resource .address": "store_topic.orders" }],

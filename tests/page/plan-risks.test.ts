@@ -27,7 +27,7 @@ test("the risks follow the totals, and each links to a row that repeats it", asy
   ]);
   expect(await violations(shown)).toEqual([]);
 
-  await page.locator(".risks [data-kind=exposure] button").click();
+  await page.locator(".risks [data-kind=exposure]").getByRole("link").press("Enter");
   await expect.poll(inspector.focusedAddresses).toEqual(["aws_security_group.ssh"]);
   expect(await shown.attributes(".resource[open] .risk", "data-kind")).toEqual(["exposure"]);
 });

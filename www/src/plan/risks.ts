@@ -24,9 +24,20 @@ export function otherRisksView(plan: PlanController, { lines }: RiskListView): V
 }
 
 const linkedText = (plan: PlanController, text: RichText): View =>
-  text.map((part) => {
-    if (typeof part === "string" || part.resource === undefined) return richText([part]);
+  text.map((part) =>
+    typeof part === "string" || part.resource === undefined
+      ? richText([part])
+      : inlineLink(plan, part.code, part.resource),
+  );
 
-    const { code, resource } = part;
-    return button(html`<code dir="auto">${breakableAtDots(code)}</code>`, () => plan.goTo(resource), "link");
-  });
+/** A button cannot wrap within a sentence, and an `href` would refer to the host page. */
+function inlineLink(plan: PlanController, name: string, id: number): View {
+  const go = () => plan.goTo(id);
+  const onKey = (event: KeyboardEvent) => {
+    if (event.key !== "Enter") return;
+    // The key would otherwise go on to toggle the row that gets the focus.
+    event.preventDefault();
+    void go();
+  };
+  return html`<code class="link" role="link" tabindex="0" dir="auto" @click=${go} @keydown=${onKey}>${breakableAtDots(name)}</code>`;
+}

@@ -102,7 +102,9 @@ export function rowContent(row: RowView, name: View): View {
 
 export function addressText(name: string): View {
   const module = modulesOf(name);
-  const prefix = module === "" ? "" : name.slice(0, module.length + 1);
+  if (module === "") return breakableAtDots(name);
+
+  const prefix = name.slice(0, module.length + 1);
   return html`<span class="module">${breakableAtDots(prefix)}</span>${breakableAtDots(name.slice(prefix.length))}`;
 }
 
