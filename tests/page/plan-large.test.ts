@@ -23,8 +23,8 @@ test("after 3,000 rows, routine changes load by search or on request", async () 
   // The output is not routine.
   expect(await rowCount()).toBe(3_001);
 
-  await search.fill("n3199");
-  await expect.poll(inspector.addresses).toEqual(["store_item.n3199"]);
+  await search.fill("n3099");
+  await expect.poll(inspector.addresses).toEqual(["store_item.n3099"]);
 
   await search.fill("n31");
   await expect.poll(inspector.addresses).toHaveLength(100);
