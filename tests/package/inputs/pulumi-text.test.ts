@@ -279,3 +279,8 @@ test("the undo of an element that is added after a gap removes it", () => {
   const plan = review(block("+-", "replace", '  ~ hops: [\n      + [2]: "c"\n    ]'));
   expect(plan.resources[0]?.fixes[0]?.text).toMatchInlineSnapshot(`"Remove the new elements from \`hops\`."`);
 });
+
+test("a deleted list does not lose its secret elements", () => {
+  const plan = review(block("-", "delete", '    hops: [\n        [0]: [secret]\n        [1]: "a"\n    ]'));
+  expect(plan.resources[0]?.values.map(({ value }) => value.masked)).toContain("declared");
+});

@@ -72,8 +72,13 @@ impl SideBuilder<'_> {
         }
     }
 
-    fn is_creation(&self) -> bool {
-        self.change.stated_action() == Some(Action::Create)
+    /// Whether an unmarked value is part of what the step adds or removes. A deletion lists it only where a list would look shorter.
+    fn lists_unmarked_value(&self) -> bool {
+        match self.change.stated_action() {
+            Some(Action::Create) => true,
+            Some(Action::Delete) => matches!(self.steps.last(), Some(Step::Index(_))),
+            _ => false,
+        }
     }
 
     fn path(&self) -> Path {
@@ -207,7 +212,7 @@ impl SideBuilder<'_> {
         let [old, new] = match value {
             PropertyValue::Hidden => return [None, None],
             // In a diff, an unmarked value is unchanged. A hidden one would not compare as equal.
-            PropertyValue::Json(SENSITIVE | UNKNOWN) if marker.is_empty() && !self.is_creation() => {
+            PropertyValue::Json(SENSITIVE | UNKNOWN) if marker.is_empty() && !self.lists_unmarked_value() => {
                 return [None, None];
             }
             PropertyValue::Json(json) => [*json; 2].map(str::to_owned),
