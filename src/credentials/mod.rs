@@ -1,10 +1,10 @@
 //! Finds the credentials that no tool has marked, by their names and their form.
 
 mod generated;
-mod mechanism;
 mod search;
 mod text;
 mod urls;
+mod yaml_block;
 
 pub use generated::{generated_words, is_base64};
 pub use search::{CredentialSearch, credentials_in, decoded, may_hold_secret};

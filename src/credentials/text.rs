@@ -4,8 +4,8 @@
 //! else after its line and all lines that may continue it.
 
 use super::generated::{MIN_TOKEN, generated_words};
-use super::mechanism::hidden_parts;
 use super::urls::url_passwords;
+use super::yaml_block::{QUOTES, describes_secret, hidden_parts};
 use crate::secret_names::{
     NameKind, is_reference, is_secret_data, is_secure_type, is_variable_name, is_variable_value,
 };
@@ -52,8 +52,6 @@ const COMMANDS: [(&str, &str); 13] = [
     ("requirepass", "requirepass "),
     ("machine", " password "),
 ];
-
-pub(super) const QUOTES: [char; 2] = ['"', '\''];
 
 /// A credential, and the kind of the name that gave it away.
 pub type FoundCredential = (Range<usize>, NameKind);
@@ -554,17 +552,6 @@ fn ends_block(content: &str) -> bool {
     let content = content.trim_ascii_end();
     let word = content.split(' ').next().unwrap_or_default();
     ["", "-", "---", "EOF", "EOT"].contains(&word) || word.starts_with('#') || word.ends_with(':')
-}
-
-/// Whether a line of the YAML block below a secret's name holds no part of the secret.
-pub(super) fn describes_secret(line: &str, kind: NameKind) -> bool {
-    let line = line.trim_ascii().trim_start_matches("- ");
-    let pair = line.split_once(": ").or_else(|| Some((line.strip_suffix(':')?, "")));
-    line.is_empty()
-        || is_reference(line)
-        || pair.is_some_and(|(name, value)| {
-            !kind.member(name.trim_matches(QUOTES)).holds(value.trim_matches(QUOTES))
-        })
 }
 
 /// Removes the scheme of an `Authorization` header.

@@ -1,10 +1,12 @@
-//! Separates the settings from the possible credentials in the YAML block below a name such as `externalSecrets`.
+//! Separates the settings from the possible credentials in the YAML block below a secret's name.
 //!
-//! Only a line that is plainly a named setting stays readable. Any other is hidden, with the lines that belong to it.
+//! Most such blocks are hidden whole, unless they only describe the secret. Below a mechanism such as `externalSecrets`, a line that is
+//! plainly a named setting stays readable. Any other is hidden, with the lines that belong to it.
 
-use super::text::{QUOTES, describes_secret};
-use crate::secret_names::NameKind;
+use crate::secret_names::{NameKind, is_reference};
 use std::ops::Range;
+
+pub const QUOTES: [char; 2] = ['"', '\''];
 
 /// A line that is not blank.
 struct BlockLine<'t> {
@@ -75,7 +77,7 @@ impl<'t> NamedValue<'t> {
     }
 }
 
-/// Locates the parts of a block that may be credentials.
+/// Locates the parts of a mechanism's block that may be credentials.
 pub fn hidden_parts(text: &str, block: Range<usize>) -> Vec<Range<usize>> {
     let lines = block_lines(text, block);
     let mut hidden = Vec::new();
@@ -112,6 +114,17 @@ pub fn hidden_parts(text: &str, block: Range<usize>) -> Vec<Range<usize>> {
         hidden.push(start..below.last().unwrap_or(line).end());
     }
     hidden
+}
+
+/// Whether a line of the YAML block below a secret's name holds no part of the secret.
+pub fn describes_secret(line: &str, kind: NameKind) -> bool {
+    let line = line.trim_ascii().trim_start_matches("- ");
+    let pair = line.split_once(": ").or_else(|| Some((line.strip_suffix(':')?, "")));
+    line.is_empty()
+        || is_reference(line)
+        || pair.is_some_and(|(name, value)| {
+            !kind.member(name.trim_matches(QUOTES)).holds(value.trim_matches(QUOTES))
+        })
 }
 
 /// Whether lines only name or describe secrets, as `- name: database` does.
