@@ -10,6 +10,7 @@ mod deletion;
 mod expiry;
 mod facts;
 mod fate;
+mod lifecycle_policy;
 mod migration;
 mod spelling;
 mod stated_type;
@@ -31,6 +32,8 @@ use stated_type::stated_type;
 use std::cell::LazyCell;
 use update::update_stake;
 
+const UPLOAD_NOTE: &str = "It was uploaded from the configuration";
+
 const SNAPSHOT_NOTE: &str = "A final snapshot is taken";
 
 /// Returns the impact of a change and its details, or `None` if it has no impact.
@@ -38,7 +41,7 @@ pub fn assess(plan: &ReviewedPlan, id: ChangeId) -> Option<(Impact, Option<Stake
     let change = plan.change(id).filter(|change| change.section != Section::Output)?;
     let action = plan.happens(id);
     let mut found = assess_action(plan, id, action);
-    if let Some(stake) = expiry::policy_stake(plan, id, action) {
+    if let Some(stake) = lifecycle_policy::policy_stake(plan, id, action) {
         let impact = found.map(|(impact, _)| impact).unwrap_or_default();
         found = Some((Impact { data_loss: data_loss(&stake), ..impact }, Some(stake)));
     }
@@ -241,12 +244,22 @@ impl<'a> TypedChange<'a> {
                 deletion_stake(resource_type, category, &settings, |reuse| self.reuses_name(reuse, &settings))
             }),
         };
+        let stake = stake.map(|stake| self.as_upload(stake));
         let data_loss = match &stake {
             Some(stake) => data_loss(stake),
             None if may_hold_data => DataLoss::Possible,
             None => DataLoss::No,
         };
         (Impact { destruction, data_loss, unknown_type }, stake)
+    }
+
+    /// The catalog needs the source of an object, which text hides. A new content hash shows the upload all the same.
+    fn as_upload(&self, stake: Stake) -> Stake {
+        let is_certain_loss = data_loss(&stake) == DataLoss::Yes;
+        if !is_certain_loss || !self.change.has_elided_values() || !self.is_upload() {
+            return stake;
+        }
+        Stake { holds_data: HoldsData::Perhaps, note: Some(UPLOAD_NOTE.to_owned()), ..stake }
     }
 
     fn is_unknown_type(&self) -> bool {
@@ -262,9 +275,12 @@ impl<'a> TypedChange<'a> {
             && self.is_unknown_type()
     }
 
-    fn is_kept_upload(&self) -> bool {
+    fn is_upload(&self) -> bool {
         self.plan.routine_replacement(self.id) == Some(CounterpartRelation::Upload)
-            && old_object_fate(self.plan, self.id) == Some(OldObjectFate::Kept)
+    }
+
+    fn is_kept_upload(&self) -> bool {
+        self.is_upload() && old_object_fate(self.plan, self.id) == Some(OldObjectFate::Kept)
     }
 
     fn holds_data(&self) -> bool {

@@ -30,7 +30,7 @@ pub fn remove_gaps(value: &mut ShownValue) {
 pub fn remove_hidden_parts(json: &mut String) {
     rewrite_markers(json, |before, marker, after| {
         if marker.quote.is_empty() {
-            return Edit::ellipsis(before);
+            return MarkerEdit::ellipsis(before);
         }
         let before = if before.ends_with(':') { without_key(before, marker.quote) } else { before };
         remove_entry(before, after)
@@ -39,12 +39,9 @@ pub fn remove_hidden_parts(json: &mut String) {
 
 /// In a message, which may quote a part of a value, each hidden element or value becomes an ellipsis.
 pub fn elide_hidden_parts(text: &mut String) {
-    rewrite_markers(
-        text,
-        |before, marker, after| {
-            if marker.is_key { remove_entry(before, after) } else { Edit::ellipsis(before) }
-        },
-    );
+    rewrite_markers(text, |before, marker, after| {
+        if marker.is_key { remove_entry(before, after) } else { MarkerEdit::ellipsis(before) }
+    });
 }
 
 /// A marker with its quotes and, if it is a key, with its value.
@@ -55,7 +52,7 @@ struct Marker<'t> {
 }
 
 /// How to replace a marker.
-struct Edit {
+struct MarkerEdit {
     /// The length of the earlier text that stays.
     kept: usize,
     inserted: &'static str,
@@ -63,14 +60,14 @@ struct Edit {
     skipped: usize,
 }
 
-impl Edit {
-    fn ellipsis(before: &str) -> Edit {
-        Edit { kept: before.len(), inserted: "…", skipped: 0 }
+impl MarkerEdit {
+    fn ellipsis(before: &str) -> MarkerEdit {
+        MarkerEdit { kept: before.len(), inserted: "…", skipped: 0 }
     }
 }
 
 /// Passes each marker to `edit`, between the rewritten text before it and the remaining text.
-fn rewrite_markers(text: &mut String, edit: impl Fn(&str, &Marker, &str) -> Edit) {
+fn rewrite_markers(text: &mut String, edit: impl Fn(&str, &Marker, &str) -> MarkerEdit) {
     if !text.contains(HIDDEN) {
         return;
     }
@@ -93,7 +90,7 @@ fn rewrite_markers(text: &mut String, edit: impl Fn(&str, &Marker, &str) -> Edit
         let marker = Marker { quote, is_key: after_value.is_some() };
         let after = after_value.unwrap_or(after);
 
-        let Edit { kept, inserted, skipped } = edit(&written, &marker, after);
+        let MarkerEdit { kept, inserted, skipped } = edit(&written, &marker, after);
         written.truncate(kept);
         written.push_str(inserted);
         rest = &after[skipped..];
@@ -103,10 +100,10 @@ fn rewrite_markers(text: &mut String, edit: impl Fn(&str, &Marker, &str) -> Edit
 }
 
 /// Drops a member or an element with one of its commas.
-fn remove_entry(before: &str, after: &str) -> Edit {
+fn remove_entry(before: &str, after: &str) -> MarkerEdit {
     match before.strip_suffix(',') {
-        Some(kept) => Edit { kept: kept.len(), inserted: "", skipped: 0 },
-        None => Edit { kept: before.len(), inserted: "", skipped: usize::from(after.starts_with(',')) },
+        Some(kept) => MarkerEdit { kept: kept.len(), inserted: "", skipped: 0 },
+        None => MarkerEdit { kept: before.len(), inserted: "", skipped: usize::from(after.starts_with(',')) },
     }
 }
 

@@ -95,7 +95,7 @@ pub fn choose<'d>(source: &Source, unwrapped: &[Unwrapped<'d>]) -> Option<Chosen
         // CI logs echo a command's output. Equal plans inside one document are separate plans.
         let may_be_echo = is_root && reader.unit == DocumentUnit::Plan { skip_echo: true };
         let has_same_text = |other: &Cursor| source.slice(other.span()) == source.slice(document.span());
-        if !chosen.reader.also_reads(reader) {
+        if !also_reads(chosen.reader, reader) {
             chosen.others.push(OtherDocument {
                 format: reader.format,
                 span: document.span(),
@@ -133,4 +133,11 @@ fn plans(root: Cursor<'_>) -> Vec<Cursor<'_>> {
             .filter(|plan| plan.is_map())
             .collect()
     }
+}
+
+/// Whether `reader` understands the documents that `other` matches. An equal format is not enough: Pulumi's events and a list of
+/// their steps share one.
+fn also_reads(reader: &PlanReader, other: &PlanReader) -> bool {
+    let has_fragment = [reader, other].iter().any(|each| each.unit == DocumentUnit::Fragment);
+    std::ptr::eq(reader, other) || (has_fragment && reader.format == other.format)
 }

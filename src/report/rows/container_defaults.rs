@@ -1,11 +1,10 @@
 //! ECS fills in defaults that a task definition omits. Beside a real edit, they force nothing.
 
-use super::{RowFacts, is_edit};
+use super::values::is_edit;
 use crate::diff::decide::Documents;
 use crate::model::Truth;
 use crate::normalize::is_container_default;
 use crate::providers::facts::has_awsvpc_mode;
-use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Cause, DiffRow, Evidence, ReallyChanges};
 use json_diff::path::{Path, PathSyntax};
 
@@ -52,6 +51,12 @@ impl ContainerDefaults {
         }
     }
 
+    /// The condition under which all rows are equivalent, if only a hidden network mode leaves that open.
+    pub fn hidden_condition(&self, rows: &[DiffRow]) -> Option<&'static str> {
+        let has_doubt = rows.iter().any(|row| self.is_default(row) == Truth::Maybe);
+        (has_doubt && !self.has_edit(rows)).then_some(HIDDEN_NETWORK_MODE)
+    }
+
     fn has_edit(&self, rows: &[DiffRow]) -> bool {
         rows.iter().any(|row| is_edit(row) && self.is_default(row) == Truth::No)
     }
@@ -70,18 +75,5 @@ impl ContainerDefaults {
 
         // The normalizer compares it with the container's port, which a row lacks. In this mode, ECS accepts no other.
         if inside == ["portMappings", "hostPort"] { self.is_awsvpc } else { Truth::No }
-    }
-}
-
-impl ReviewedResource {
-    /// The condition under which the containers are equivalent, if only a hidden network mode leaves that open.
-    pub fn hidden_network_doubt(&self, difference: &AssessedDifference) -> Option<&'static str> {
-        self.documents.gaps.as_ref()?;
-        let defaults = ContainerDefaults::of(&self.documents, &difference.path)?;
-
-        let facts = RowFacts { is_computed: &|_| false, is_open: &|_| false, states: None };
-        let rows = self.rows(std::slice::from_ref(difference), facts);
-        let has_doubt = rows.iter().any(|row| defaults.is_default(row) == Truth::Maybe);
-        (has_doubt && !defaults.has_edit(&rows)).then_some(HIDDEN_NETWORK_MODE)
     }
 }

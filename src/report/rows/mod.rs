@@ -27,7 +27,7 @@ pub use policy_lists::clear_member_order;
 use policy_lists::{as_policy_lists, is_in_statement};
 use std::collections::BTreeMap;
 pub use values::with_unknown_members;
-use values::{embedded_document, row_values};
+use values::{embedded_document, is_edit, row_values};
 
 /// How many lists and documents inside one another are compared again.
 const MAX_NESTING: usize = 6;
@@ -83,6 +83,15 @@ impl ReviewedResource {
             }
         }
         rows
+    }
+
+    /// The condition under which a task's containers are equivalent, if only a hidden network mode leaves that open.
+    pub fn hidden_network_doubt(&self, difference: &AssessedDifference) -> Option<&'static str> {
+        self.documents.gaps.as_ref()?;
+        let defaults = ContainerDefaults::of(&self.documents, &difference.path)?;
+
+        let facts = RowFacts { is_computed: &|_| false, is_open: &|_| false, states: None };
+        defaults.hidden_condition(&self.rows(std::slice::from_ref(difference), facts))
     }
 
     /// Names a path in prose as its row does. Returns `None` if that is the path itself.
@@ -413,13 +422,6 @@ fn mark_empty_strings_as_real(rows: &mut [DiffRow]) {
             row.really_changes = ReallyChanges::Yes;
         }
     }
-}
-
-/// Whether a row is more than a move, a computed value or the notation of an empty one.
-fn is_edit(row: &DiffRow) -> bool {
-    let is_noise =
-        row.computed || row.moves.is_some() || matches!(row.cause, Cause::Empty | Cause::NullMissing);
-    row.class.has_effect() && row.really_changes != ReallyChanges::ProbablyNot && !is_noise
 }
 
 fn row_of(

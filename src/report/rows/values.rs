@@ -2,7 +2,7 @@
 
 use crate::diff::decide::SiteContext;
 use crate::report::ReviewedResource;
-use crate::schema::ShownValue;
+use crate::schema::{Cause, DiffRow, ReallyChanges, ShownValue};
 use crate::syntax::cursor::Cursor;
 use json_diff::json::{self, Document, Limits, NodeKind};
 use json_diff::kinds::{ChangeKind, ValueType};
@@ -83,4 +83,11 @@ pub fn embedded_document(value: Option<&ShownValue>) -> Option<Document> {
     let string = json::read(json.clone().into_bytes(), Limits::default()).ok()?;
     let document = json::read(Cursor::root(&string).text()?.into_bytes(), Limits::default()).ok()?;
     Cursor::root(&document).is_container().then_some(document)
+}
+
+/// Whether a row is more than a move, a computed value or the notation of an empty one.
+pub fn is_edit(row: &DiffRow) -> bool {
+    let is_noise =
+        row.computed || row.moves.is_some() || matches!(row.cause, Cause::Empty | Cause::NullMissing);
+    row.class.has_effect() && row.really_changes != ReallyChanges::ProbablyNot && !is_noise
 }

@@ -56,15 +56,6 @@ pub struct PlanReader {
     pub unit: DocumentUnit,
 }
 
-impl PlanReader {
-    /// Whether it understands the documents that `other` matches. An equal format is not enough: Pulumi's events and a list of
-    /// their steps share one.
-    pub fn also_reads(&self, other: &PlanReader) -> bool {
-        let has_fragment = [self, other].iter().any(|reader| reader.unit == DocumentUnit::Fragment);
-        std::ptr::eq(self, other) || (has_fragment && self.format == other.format)
-    }
-}
-
 /// Reads one line-oriented format.
 pub struct TextReader {
     pub format: Format,

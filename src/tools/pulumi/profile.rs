@@ -5,8 +5,6 @@ use crate::model::{ConfigSyntax, ReferenceDetail, ToolProfile};
 use crate::schema::{Event, Tool};
 use json_diff::kinds::Dialect;
 
-pub const PROVIDER_TYPE: &str = "pulumi:providers:";
-
 /// The reason of a replacement that has an `import-replacement` step.
 pub const IMPORT_REASON: &str = "import";
 
@@ -29,7 +27,7 @@ pub static PROFILE: ToolProfile = ToolProfile {
     marks_whole_elements: true,
     prints_state_changes: true,
     mark_row: super::marks::mark_row,
-    provider_type: Some(PROVIDER_TYPE),
+    provider_type: Some(urn::PROVIDER_TYPE),
     is_default_provider: urn::is_default_provider,
     provider_targets: &[
         "region",

@@ -1,10 +1,11 @@
 //! Parses URNs: `urn:pulumi:STACK::PROJECT::PARENT$TYPE::NAME`.
 
-use super::profile::PROVIDER_TYPE;
 use crate::model::{Place, ProviderChange};
 use crate::schema::AddressMove;
 use json_diff::json;
 use std::ops::Range;
+
+pub const PROVIDER_TYPE: &str = "pulumi:providers:";
 
 /// Splits a URN into stack, project, qualified type and name.
 pub fn fields(urn: &str) -> Option<[&str; 4]> {

@@ -87,6 +87,7 @@ describe("an upload", () => {
   ])("with %s", (line, relation) => {
     const resource = resourceOf("replace", "aws_s3_object", [key, line, HIDDEN_ATTRIBUTES]);
     expect(resource.counterpart?.relation).toBe(relation);
+    expect(resource.impact.dataLoss === "yes").toBe(relation === undefined && !line.includes("source ="));
   });
 });
 

@@ -4,7 +4,7 @@ use super::values;
 use crate::diagnostics::listed;
 use crate::tools::cloudformation::declarations::DeclarationMasks;
 use crate::tools::cloudformation::parameters::is_no_echo;
-use crate::tools::cloudformation::transition::{Declaration, TemplateEdit, Transitions};
+use crate::tools::cloudformation::transition::{Declaration, TemplateEdit, Transition, Transitions};
 use crate::tools::cloudformation::value::Expr;
 use crate::tools::common::builder::PlanBuilder;
 use json_diff::diagnostic::{Code, Problem};
@@ -50,7 +50,7 @@ pub fn emit(declarations: &[PrintedDeclaration], resources: &Transitions, builde
 
     let edited: Vec<_> = declarations.iter().filter(|each| !each.sides.iter().any(Expr::is_absent)).collect();
     if !edited.is_empty() {
-        for side in resources.all.iter().flat_map(|each| each.sides()) {
+        for side in resources.all.iter().flat_map(Transition::sides) {
             masks.add_uses(&side.r#type, &side.properties);
         }
     }

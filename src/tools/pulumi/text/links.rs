@@ -6,8 +6,8 @@ use super::values::members;
 use crate::model::{Dependency, ProviderChange, ResourceChange};
 use crate::schema::{Action, LinkKind};
 use crate::tools::common::text_plan::UNKNOWN;
-use crate::tools::pulumi::profile::PROVIDER_TYPE;
 use crate::tools::pulumi::urn;
+use crate::tools::pulumi::urn::PROVIDER_TYPE;
 use indexmap::IndexMap;
 use std::rc::Rc;
 

@@ -3,9 +3,10 @@
 //! With a provider's detailed diff, Pulumi omits the unchanged elements, and numbers a removed one as in the old list and an added one
 //! as in the new. Only a list without such gaps can be rebuilt and compared again.
 
-use super::values::JsonSides;
 use crate::tools::common::text_plan::SENSITIVE;
 use json_diff::diff::GAP;
+
+pub type JsonSides = [Option<String>; 2];
 
 /// The printed values by index. Both are `None` for an element that is not printed.
 #[derive(Default)]

@@ -1,6 +1,6 @@
 //! Rebuilds old and new JSON from printed properties, and records what the text leaves out.
 
-use super::lists::PrintedList;
+use super::lists::{JsonSides, PrintedList};
 use super::properties::{PrintedProperty, PropertyValue};
 use crate::model::ResourceChange;
 use crate::schema::{Action, Event};
@@ -13,8 +13,6 @@ use std::collections::BTreeSet;
 
 /// Per resource. It bounds the memory that a few large indexes can take.
 const MAX_SKIPPED_ITEMS: usize = 1000;
-
-pub type JsonSides = [Option<String>; 2];
 
 /// Returns the old and new object.
 pub fn object_sides(properties: &[PrintedProperty], change: &mut ResourceChange) -> [String; 2] {
