@@ -58,6 +58,7 @@ fn shows_no_values(subject: &Subject) -> bool {
         && subject.change.has_elided_values()
         && subject.causal_attributes().is_empty()
         && subject.plan.roots_of(subject.index).is_empty()
+        && subject.reviewed().is_none_or(|reviewed| reviewed.decision().plan_metadata.marked_nulls.is_empty())
 }
 
 fn updated_paths<'p>(subject: &Subject<'p>) -> Option<Vec<&'p Path>> {
