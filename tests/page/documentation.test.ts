@@ -28,9 +28,9 @@ const PLAYGROUNDS = [...DIFFERENCES.matchAll(/^### .+\n\n`(.+?)`[\s\S]*?```jsonc
 );
 
 /** Each row of its table, in the same form. */
-const ROWS = [...DIFFERENCES.matchAll(/^\| <a .+? \| `(.+?)` \| `(.+?)`<br>`(.+?)` \|/gm)].map(
-  ([, cause = "", old = "", now = ""]) => {
-    const parts: Record<string, string> = { old, new: now };
+const ROWS = [...DIFFERENCES.matchAll(/^\| <a .+? \| `(.+?)`<br>→ `(.+?)` \| `(.+?)`/gm)].map(
+  ([, old = "", now = "", cause = ""]) => {
+    const parts: Record<string, string> = { old: `{${old}}`, new: `{${now}}` };
     return { cause, parts };
   },
 );
