@@ -58,6 +58,8 @@ export default defineConfig(({ mode }) => {
           // Beside whyreplace.wasm, which they look for.
           chunkFileNames: `shared-[name].${extension}`,
           codeSplitting: !isCopy,
+          // Editors show the documentation from the declarations.
+          comments: { jsdoc: false },
           // The ES modules stay readable for debugging. Their copy keeps only its function names, for stack traces.
           minify: isCopy && { compress: false, mangle: { toplevel: false, keepNames: true } },
         },
