@@ -100,7 +100,7 @@ function responseOf({ reorders, masksToken, wrapper }: Habits, inputs: Inputs, m
     ...{ id: "s-1", name, size: String(size), tier },
     ...(masksToken && { token: "****" }),
     admin: { user: admin.user, shell: admin.shell ?? "sh" },
-    tunnels: reorders ? tunnels.toReversed() : tunnels,
+    tunnels: reorders ? [...tunnels].reverse() : tunnels,
     ...more,
   };
   return wrapper === "response" ? { success: true, result: site } : site;

@@ -50,7 +50,7 @@ describe("the likeliest reading", () => {
       "an element beside hidden ones",
       [`~ zones = [ ${FORCES}`, '    - "3",', "      # (2 unchanged elements hidden)", "  ]"],
       "keep",
-      "unknown",
+      "yes",
     ],
     ["a flag is turned on", [`~ shared = false -> true ${FORCES}`], "keep", "yes"],
     ["no forcing line", ['~ label = "red" -> "blue"'], "find-cause", "yes"],

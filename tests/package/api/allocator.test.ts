@@ -1,23 +1,23 @@
 // The module's allocator reuses freed memory, and grows the memory in proportion to its size.
 /** @module-tag smoke */
 
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { packed } from "../../support/packed.js";
 
 /** A fresh copy of the package, and the size of its memory in bytes. */
 async function freshModule() {
   const instances: WebAssembly.Instance[] = [];
   const { Instance } = WebAssembly;
-  const spy = vi.spyOn(WebAssembly, "Instance").mockImplementation(
-    class extends Instance {
-      constructor(module: WebAssembly.Module, imports?: WebAssembly.Imports) {
-        super(module, imports);
-        instances.push(this);
-      }
-    },
-  );
+  class RecordedInstance extends Instance {
+    constructor(module: WebAssembly.Module, imports?: WebAssembly.Imports) {
+      super(module, imports);
+      instances.push(this);
+    }
+  }
+
   const api = await packed().load();
-  await api.init().finally(() => spy.mockRestore());
+  Object.assign(WebAssembly, { Instance: RecordedInstance });
+  await api.init().finally(() => Object.assign(WebAssembly, { Instance }));
 
   const { memory } = instances[0]?.exports ?? {};
   return { api, size: () => (memory as WebAssembly.Memory).buffer.byteLength };

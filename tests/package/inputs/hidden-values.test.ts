@@ -111,7 +111,7 @@ describe("a removed host port", () => {
       ...outer,
       HIDDEN_ATTRIBUTES,
     ]);
-  const portRow = ({ rows }: Resource) => rows.find(({ path }) => path.endsWith("hostPort"));
+  const portRow = ({ rows }: Resource) => rows?.find(({ path }) => path.endsWith("hostPort"));
 
   test("is undecided, and forces nothing beside an edit, if the network mode is hidden", () => {
     const resource = task([], ['~ image = "web:1" -> "web:2"']);
@@ -132,7 +132,7 @@ describe("a removed host port", () => {
 describe("placeholders", () => {
   test("a reordered list shows its printed elements, as an excerpt", () => {
     const list = ["~ ids = [", '- "a",', '"b",', "# (3 unchanged elements hidden)", '"f",', '+ "a",', "]"];
-    const [row] = resourceOf("update", "demo_thing", list).rows;
+    const [row] = resourceOf("update", "demo_thing", list).rows ?? [];
     expect([row?.old, row?.new]).toMatchObject([
       { text: '["a","b","f"]', isExcerpt: true },
       { text: '["b","f","a"]', isExcerpt: true },
@@ -158,7 +158,7 @@ Resources
     const text = planText("update", ["~ ids = [", '- "a",', `+ "${value}",`, "]"]);
 
     const [fromJson, fromText] = [JSON.stringify(json), text].map(
-      (plan) => review(plan).resources[0]?.rows[0]?.new,
+      (plan) => review(plan).resources[0]?.rows?.[0]?.new,
     );
     expect(fromJson?.text).toBe(JSON.stringify(value));
     expect(fromText?.text).toBe(value === "\ufdd0" ? String.raw`"\\ufdd0"` : JSON.stringify(value));
@@ -168,7 +168,7 @@ Resources
     const [resource] = review(
       '- "a",\n+ "b",\n] # forces replacement\n~ id = "x" -> (known after apply)\n',
     ).resources;
-    expect(resource?.rows[0]).toMatchObject({ old: { text: '"a"' }, new: { text: '"b"' } });
+    expect(resource?.rows?.[0]).toMatchObject({ old: { text: '"a"' }, new: { text: '"b"' } });
     expect(resource?.fixes.filter(({ text }) => text.includes("unnamed"))).toEqual([]);
   });
 

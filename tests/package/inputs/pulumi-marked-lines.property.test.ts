@@ -11,8 +11,8 @@ const [SECRET, UNKNOWN] = ["[secret]", "[unknown]"];
 /** A marked line, with its values as printed. */
 interface Change {
   path: string;
-  old?: string;
-  now?: string;
+  old?: string | undefined;
+  now?: string | undefined;
 }
 
 /** Writes random properties. All values differ, so that no element can be taken for another. */

@@ -52,8 +52,8 @@ function lossContradictions(text: Resource, json: Resource): string[] {
 
 function labelContradictions(text: Resource, json: Resource): string[] {
   const found = isCleared(text) && isReal(json) ? ["a real change is cleared"] : [];
-  for (const row of text.rows) {
-    const twins = json.rows.filter((each) => editOf(each) === editOf(row));
+  for (const row of text.rows ?? []) {
+    const twins = (json.rows ?? []).filter((each) => editOf(each) === editOf(row));
     if (twins.length === 0) continue;
     if (isReal(row) && twins.every(isCleared)) found.push(`${row.label} is called real`);
     if (isCleared(row) && twins.every(isReal)) found.push(`${row.label} is cleared`);
@@ -70,7 +70,7 @@ function falselyEmpty({ fixes }: Resource, before: Record<string, unknown> | nul
 }
 
 /** The old values in rows that the state does not have. */
-function inventedValues({ rows }: Resource, before: Record<string, unknown> | null): string[] {
+function inventedValues({ rows = [] }: Resource, before: Record<string, unknown> | null): string[] {
   const squeezed = (text: string) => text.replace(/\s+/g, "");
   return rows.flatMap(({ path, old }) => {
     const truth = before?.[propertyOf(path)];

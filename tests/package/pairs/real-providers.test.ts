@@ -44,14 +44,16 @@ test("an edit that the provider applies is never called harmless", () => {
 test("an inferred type gives the rows of the stated type, apart from their certainty", () => {
   const inferring = withInference(facts);
   const unhedged = (rows: unknown) => JSON.stringify(rows).replaceAll('"verdict":"likely-', '"verdict":"');
+  // Otherwise, the keys that only Old has stay open under an inferred type.
+  const oldIs = "inputs";
   let compared = 0;
   for (const [type, { base, cases }] of Object.entries(recording)) {
     for (const edit of cases) {
       const [old, now] = documentsOf(base, edit);
-      const { conclusion, rows } = compare(toJson(old), toJson(now), { facts: inferring });
+      const { conclusion, rows } = compare(toJson(old), toJson(now), { facts: inferring, oldIs });
       if (conclusion.inferred?.type !== type) continue;
 
-      expect(unhedged(rows)).toBe(unhedged(compare(toJson(old), toJson(now), { type, facts }).rows));
+      expect(unhedged(rows)).toBe(unhedged(compare(toJson(old), toJson(now), { type, facts, oldIs }).rows));
       compared++;
     }
   }
