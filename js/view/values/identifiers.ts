@@ -4,8 +4,9 @@ import type { ValueSpan } from "../types.js";
 
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/;
 /** The look-behind lets a match start only once in a run of characters, which keeps the search linear. */
-const PADDED_BASE64 = /(?<![a-z\d+/])[a-z\d+/]{22,}={1,2}(?![\w=])/;
-const HASH = /[a-z\d]{32,}/;
+const PADDED_BASE64 = /(?<![a-z\d+/])[a-z\d+/]{22,86}={1,2}(?![\w=])/;
+/** From MD5 to SHA-512. A longer run is data, in which the change would be lost. */
+const HASH = /(?<![a-z\d])[a-z\d]{32,128}(?![a-z\d])/;
 const IDENTIFIER = new RegExp([UUID, PADDED_BASE64, HASH].map(({ source }) => source).join("|"), "gi");
 
 /** Extends the changed spans to every identifier that they touch. The text stays the same. */
