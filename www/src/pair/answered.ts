@@ -4,9 +4,9 @@ import { html } from "lit";
 import { code, enumerate, joinRich, rich } from "#package/view/rich-text.js";
 import type { RichText } from "#package/view/types.js";
 import type { QuestionKey } from "../report/types.js";
-import { withoutWrapper } from "../table/wrapper.js";
 import type { Context } from "../ui/context.js";
 import { richText, showIf, type View } from "../ui/text.js";
+import { withoutWrapper } from "../ui/wrapper.js";
 
 export const UNNOTICED = "If you set one and remove it later, that goes unnoticed.";
 

@@ -6,9 +6,9 @@ import { isEditable } from "../engine/source.js";
 import type { ExportController } from "../export/controller.js";
 import type { InputController } from "../input/controller.js";
 import type { PairResult } from "../report/types.js";
-import { textWithoutWrapper, wrapperOf } from "../table/wrapper.js";
 import { button } from "../ui/fields.js";
 import { count, omitted, richText, showIf, type View } from "../ui/text.js";
+import { textWithoutWrapper, wrapperOf } from "../ui/wrapper.js";
 
 /** Further edits are collapsed, so that the rows stay in view. */
 const MAX_EDITS = 5;

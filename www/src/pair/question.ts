@@ -8,9 +8,9 @@ import { onlyInOldText } from "#package/view/pair/open-keys.js";
 import type { QuestionKey } from "../report/types.js";
 import type { RuleEditor } from "../rules/controller.js";
 import { stableCheckbox } from "../rules/mutability.js";
-import { isInWrapper, withoutWrapper, wrapperOf } from "../table/wrapper.js";
 import { region } from "../ui/fields.js";
 import { breakable, code, count, showIf, userText, type View } from "../ui/text.js";
+import { isInWrapper, withoutWrapper, wrapperOf } from "../ui/wrapper.js";
 import { collapsedIfAnswered, type QuestionDisplay, UNNOTICED } from "./answered.js";
 
 /** Further keys are collapsed, so that the rows of the edited keys stay in view. */

@@ -9,10 +9,10 @@ import { optionsInForce } from "../input/in-force.js";
 import type { PairResult, ResourceDetail } from "../report/types.js";
 import { differencesView } from "../table/table.js";
 import { unlistedKeysView } from "../table/unlisted-keys.js";
-import { textWithoutWrapper, withoutWrapper, wrapperOf } from "../table/wrapper.js";
 import { button, region } from "../ui/fields.js";
 import { code, richText, showIf, userText, type View } from "../ui/text.js";
 import { TONE } from "../ui/tone.js";
+import { textWithoutWrapper, withoutWrapper, wrapperOf } from "../ui/wrapper.js";
 import { fixView, generateView } from "./fix.js";
 import { questionView } from "./question.js";
 

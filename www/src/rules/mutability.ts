@@ -5,9 +5,9 @@ import { live } from "lit/directives/live.js";
 import { firstSegments } from "#package/text/path-syntax.js";
 import { withoutComputedKeywords } from "../engine/computed-keywords.js";
 import type { Row } from "../report/types.js";
-import { isInWrapper, wrapperOf } from "../table/wrapper.js";
 import { inputValue } from "../ui/fields.js";
 import { showIf, type View } from "../ui/text.js";
+import { isInWrapper, wrapperOf } from "../ui/wrapper.js";
 import type { RuleEditor } from "./controller.js";
 import { matchBy } from "./matching.js";
 

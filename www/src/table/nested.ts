@@ -7,8 +7,8 @@ import type { RuleEditor } from "../rules/controller.js";
 import { matchingSelect } from "../rules/matching.js";
 import { mutabilitySelect } from "../rules/mutability.js";
 import { breakable, count, screenReaderText, showIf, userText, type View } from "../ui/text.js";
+import { keyName } from "../ui/wrapper.js";
 import { membersButton } from "./unchanged.js";
-import { keyName } from "./wrapper.js";
 
 /** The heading of the rows below a top-level key. */
 export interface ParentLine {

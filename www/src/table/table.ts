@@ -17,6 +17,7 @@ import { writeOnlyControls } from "../rules/write-only.js";
 import type { Context } from "../ui/context.js";
 import { region } from "../ui/fields.js";
 import { count, message, number, screenReaderText, showIf, userText, type View } from "../ui/text.js";
+import { keyName, liftedRow, wrapperHeading, wrapperOf } from "../ui/wrapper.js";
 import { showInEditor, showMoreRows, toggled, toggleRow } from "./actions.js";
 import { rowLabel, symbolOf, toneOf } from "./diagnosis.js";
 import {
@@ -33,7 +34,6 @@ import { rowDetailView } from "./row-detail.js";
 import { memberRows, unchangedKeys, unchangedRows } from "./unchanged.js";
 import { contextView, elementsView, lineDiff, REDACTED, valueView } from "./value.js";
 import { hasEffects, widthClass } from "./widths.js";
-import { keyName, liftedRow, wrapperHeading, wrapperOf } from "./wrapper.js";
 
 /** A longer list is described instead of printed. */
 const MAX_LIST_LENGTH = 60;

@@ -9,9 +9,9 @@ import { isWriteOnly, writeOnlyNote } from "../rules/write-only.js";
 import type { Context } from "../ui/context.js";
 import { button } from "../ui/fields.js";
 import { breakable, count, screenReaderText, showIf, userText, type View } from "../ui/text.js";
+import { keyName, wrapperOf } from "../ui/wrapper.js";
 import { toggled } from "./actions.js";
 import { widthClass } from "./widths.js";
-import { keyName, wrapperOf } from "./wrapper.js";
 
 const MAX_ROWS = 8;
 
