@@ -116,7 +116,10 @@ describe("the site", () => {
     await page.goto(`${site.url}differences.html`);
     const example = page.locator(".example").first();
     const row = example.locator("tbody.row > tr").first();
-    expect(await row.evaluate((row) => getComputedStyle(row).display)).toBe("table-row");
+    const [oldValue, newValue] = await Promise.all(
+      [0, 1].map((side) => row.locator(".value").nth(side).boundingBox()),
+    );
+    expect(newValue?.y).toBe(oldValue?.y);
     const [old, now] = await Promise.all(
       ["old", "new"].map((side) => example.locator(`#${side}-field`).boundingBox()),
     );

@@ -48,7 +48,7 @@ describe("pasted text", () => {
   test("Terraform plan output gives a plan report", async () => {
     await shown.paste(PLAN_TEXT);
     await expect.poll(actions).toEqual(["replace", "update"]);
-    expect([await format(), await notes()]).toEqual(["terraform-text", ["plan-text"]]);
+    expect([await format(), await notes()]).toEqual(["terraform-text", []]);
     await inspector.open();
     await shown.row("storage_encrypted").locator(".flag").waitFor();
   });

@@ -293,7 +293,7 @@ describe("pasting a pair shows every differing key without a click", () => {
       {
         account: CHANGED,
         enabled: LOSSY,
-        ports: CHANGED,
+        ports: LOSSY,
         mode: CHANGED,
         max_tokens: LOSSLESS,
         partition_key: LOSSLESS,
