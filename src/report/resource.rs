@@ -191,6 +191,15 @@ impl ReviewedResource {
             .then(|| node.map_or_else(|| "null".to_owned(), |node| document.raw(node).to_owned()))
     }
 
+    /// Whether a size or a version increases.
+    pub fn rises(&self, path: &Path) -> bool {
+        let [old, new] = [&self.documents.old, &self.documents.new].map(|side| -> Vec<u64> {
+            let json = path.find(side).map_or("", |node| side.raw(node));
+            json.split(|each: char| !each.is_ascii_digit()).filter_map(|digits| digits.parse().ok()).collect()
+        });
+        new > old
+    }
+
     /// Returns the knowledge base entries for the resource.
     pub fn knowledge(&self) -> &ResourceKnowledge {
         // A fragment without a type still gets the entries that apply to every type.

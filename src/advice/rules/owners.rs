@@ -141,12 +141,8 @@ pub fn uncontrolled(changed: &ChangedAttributes) -> Option<Advice> {
 
 /// Whether a version rises. After an automatic upgrade, the plan would go back to the configured one.
 fn is_upgrade(changed: &ChangedAttributes, attribute: &CausalAttribute) -> bool {
-    let documents = &changed.reviewed.documents;
-    let [old, new] = [&documents.old, &documents.new].map(|side| -> Vec<u64> {
-        let json = attribute.path().find(side).map_or("", |node| side.raw(node));
-        json.split(|each: char| !each.is_ascii_digit()).filter_map(|digits| digits.parse().ok()).collect()
-    });
-    attribute.path().to_string().to_ascii_lowercase().contains("version") && new > old
+    let path = attribute.path();
+    path.to_string().to_ascii_lowercase().contains("version") && changed.reviewed.rises(path)
 }
 
 /// Nothing makes it unsafe or useless to ignore the attributes. This is the last resort.

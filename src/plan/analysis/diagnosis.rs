@@ -69,11 +69,17 @@ impl Diagnoser<'_> {
         if is_known
             && !is_stopped
             && let Some(fact) = self.knowledge.externally_managed(path)
+            && (is_drift || self.may_be_managed(fact, path))
         {
             return (if is_drift { Diagnosis::Managed } else { Diagnosis::MaybeManaged }, Some(fact));
         }
 
         (self.general_diagnosis(difference, Symptoms { is_drift, is_removed, was_empty }), None)
+    }
+
+    /// If the input hides whether autoscaling or upgrades are on, only a value that goes back to a lower one suggests that they are.
+    fn may_be_managed(&self, fact: &AttributeFact, path: &Path) -> bool {
+        !fact.hides_exception(self.reviewed.documents.old_side()) || !self.reviewed.rises(path)
     }
 
     /// The diagnosis of a difference that no knowledge base entry explains. The first match wins.

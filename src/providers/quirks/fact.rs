@@ -4,6 +4,7 @@ use super::condition::AttributeConditions;
 use super::names::{PathGlob, matches_glob};
 use super::notation::ValueNotation;
 use super::type_names::{TypeNames, fold_type};
+use crate::model::ResourceSide;
 use crate::rules::Term;
 use crate::schema::{Cause, Evidence};
 use json_diff::diff::DocumentRefs;
@@ -109,6 +110,11 @@ impl AttributeFact {
             || self.added_by_service
             || !self.added_elements.is_empty()
             || self.may_be_added
+    }
+
+    /// Whether the input hides the setting that would make this entry false.
+    pub fn hides_exception(&self, resource: ResourceSide) -> bool {
+        self.unless.are_hidden(resource)
     }
 
     pub(super) fn applies_to(&self, DocumentRefs { old, new }: DocumentRefs) -> bool {

@@ -18,10 +18,11 @@ pub struct ResourceKnowledge {
 }
 
 impl ResourceKnowledge {
-    /// Leaves out the entries with an exception that the input hides.
+    /// Leaves out the entries with an exception that the input hides. For one about another owner, the values may still be evidence.
     pub fn new(resource_type: &str, documents: DocumentRefs, gaps: Option<&Gaps>) -> ResourceKnowledge {
         let old = ResourceSide { document: documents.old, other: documents.new, gaps };
-        let facts = select(resource_type, &|fact| fact.applies_to(documents) && !fact.unless.are_hidden(old));
+        let is_usable = |fact: &AttributeFact| fact.managed_by.is_some() || !fact.hides_exception(old);
+        let facts = select(resource_type, &|fact| fact.applies_to(documents) && is_usable(fact));
         ResourceKnowledge { facts, ..ResourceKnowledge::default() }
     }
 

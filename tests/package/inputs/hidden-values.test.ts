@@ -75,6 +75,13 @@ describe("security", () => {
   });
 });
 
+test.each([
+  ["goes back, as after autoscaling", "~ allocated_storage = 120 -> 100", "ignore"],
+  ["grows", "~ allocated_storage = 100 -> 120", "keep"],
+])("a size that %s, beside a hidden autoscaling setting", (_name, line, kind) => {
+  expect(resourceOf("update", "aws_db_instance", [line, HIDDEN_ATTRIBUTES]).fixes[0]?.kind).toBe(kind);
+});
+
 describe("an upload", () => {
   const key = '~ key = "app-ca978112.zip" -> "app-3e23e816.zip" # forces replacement';
 
