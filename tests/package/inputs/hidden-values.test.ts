@@ -76,9 +76,9 @@ describe("security", () => {
 });
 
 test.each([
-  ["goes back, as after autoscaling", "~ allocated_storage = 120 -> 100", "ignore"],
-  ["grows", "~ allocated_storage = 100 -> 120", "keep"],
-])("a size that %s, beside a hidden autoscaling setting", (_name, line, kind) => {
+  ["goes back, as after an automatic upgrade", '~ engine_version = "15.7" -> "15.4"', "ignore"],
+  ["rises", '~ engine_version = "15.4" -> "15.7"', "keep"],
+])("a version that %s, beside a hidden upgrade setting", (_name, line, kind) => {
   expect(resourceOf("update", "aws_db_instance", [line, HIDDEN_ATTRIBUTES]).fixes[0]?.kind).toBe(kind);
 });
 
