@@ -104,7 +104,7 @@ pub struct ResourceChange {
     pub inexact_paths: Vec<Path>,
     /// Paths whose printed value contains a placeholder such as `xxxx`.
     pub redacted_paths: Vec<Path>,
-    /// What the input leaves out, if it [hides values](Self::has_elided_values).
+    /// The positions of hidden values, if the input [has any](Self::has_elided_values).
     pub gaps: Gaps,
     /// The whole live and desired resource, if `values` has only the changed paths.
     pub states: Option<[Span; 2]>,

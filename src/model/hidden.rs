@@ -1,4 +1,4 @@
-//! What an input leaves out, and the accessor that tells a hidden value from an absent one.
+//! Hidden values, and the accessor that distinguishes them from absent ones.
 //!
 //! Text omits what does not change, so a hidden value is unchanged, and may be anything. [`Gaps`] lists the objects and lists that
 //! are printed in part. The [`HIDDEN`] marker is written into a document only where a gap needs a place in it: for an element before
@@ -63,7 +63,7 @@ impl Gaps {
     }
 }
 
-/// What an input shows at a path. It has no conversion to `Option`, so that each caller decides what a hidden value means.
+/// The result of a lookup by path. It has no conversion to `Option`, so that each caller decides what a hidden value means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Seen {
     Present(NodeId),

@@ -38,7 +38,7 @@ export interface RowOptions extends ChangeOptions {
   risksOfRow(resource: Resource): RiskLabel[];
 }
 
-/** What the rows of a group show of its view. */
+/** The explanation that the rows of a group share. */
 export interface GroupExplanation {
   view: ChangeView;
   /** Sentences for the row of each root, if no card states them. */

@@ -19,7 +19,7 @@ pub fn canonical_in_awsvpc(document: &Document, containers: NodeId) -> Option<St
 const TASK_PARAMETERS: [&str; 6] =
     ["executionRoleArn", "family", "networkMode", "requiresCompatibilities", "taskRoleArn", "volumes"];
 
-/// What ECS fills in for an omitted member of a container, by its path without indexes.
+/// The ECS defaults of a container's members, by path without indexes.
 const DEFAULTS: [(&[&str], &str); 7] = [
     (&["cpu"], "0"),
     (&["essential"], "true"),

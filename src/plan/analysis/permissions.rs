@@ -34,7 +34,7 @@ pub struct Permissions {
     unconditional: usize,
     /// The number of statements that apply to every resource.
     unscoped: usize,
-    /// What allowing statements except.
+    /// The exclusions of `Allow` statements.
     exceptions: Vec<Exceptions>,
     /// The conditions of identity policies, by lowercase key. A wildcard there grants nothing that the statement alone would not.
     conditions: BTreeMap<String, ConditionTests>,

@@ -17,7 +17,7 @@ pub struct SettingSide {
     pub is_in_deny_rule: bool,
     /// The JSON of the statement around it, if that belongs to an identity policy and has a condition.
     pub conditional_statement: Option<String>,
-    /// What the statement around it excepts.
+    /// The exclusions of the enclosing statement.
     pub exceptions: Vec<Exceptions>,
 }
 

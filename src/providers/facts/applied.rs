@@ -84,7 +84,7 @@ impl AppliedFacts {
         self.omitted_from_sets.iter().any(|pattern| pattern.contains(path))
     }
 
-    /// What is known about a value of Old, if that is a live Kubernetes object and its manifest omits the value.
+    /// The origin of a value of Old, if that is a live Kubernetes object and its manifest omits the value.
     pub fn live_origin(&self, old: Cursor) -> Option<LiveOrigin> {
         self.live_origins.get(&old.span().start).copied()
     }

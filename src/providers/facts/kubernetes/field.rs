@@ -92,7 +92,7 @@ impl<'d> Field<'d> {
     }
 }
 
-/// What identifies an element in a list that is merged: the value of its merge key, or else its own.
+/// The identity of an element in a merged list: the value of its merge key, or else its own.
 pub fn identity(element: Cursor, merge_key: Option<&str>) -> Option<String> {
     merge_key.map_or(Some(element), |key| element.get(key))?.written()
 }

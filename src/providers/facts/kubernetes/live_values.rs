@@ -13,7 +13,7 @@ use json_diff::sort::Gather;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What is known about a value that the manifest omits.
+/// The origin of a live value that the manifest omits.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum LiveOrigin {
     /// The annotation lists it, so the user has removed it.
