@@ -1,13 +1,14 @@
 //! Reads the output of `aws cloudformation describe-change-set`, with or without `--include-property-values`, and the
 //! list of changes that the console shows.
 
-use super::difference::{Chance, Differ};
+use super::difference::Differ;
 use super::emit::StackEmitter;
 use super::parameters::StackParameters;
 use super::profile::{PROFILE, REMOVED};
 use super::record::Record;
 use super::transition::{DELETION_POLICY, Definition, REPLACE_POLICY, Retention, Transition, Transitions};
 use super::value::Expr;
+use crate::model::Truth;
 use crate::schema::Action;
 use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::{DEFAULT_STACK, PlanBuilder};
@@ -120,7 +121,7 @@ fn read_stack(
 
     // A change set lists only the references that cause a change.
     let emitter =
-        StackEmitter { stack, differ: Differ(&|_| Chance::Maybe), parameters: &StackParameters::default() };
+        StackEmitter { stack, differ: Differ(&|_| Truth::Maybe), parameters: &StackParameters::default() };
     emitter.resources(builder, &Transitions::new(resources), None);
     for resource in &drifted {
         StackEmitter { differ: Differ::STATIC, ..emitter }.drift(builder, resource);
@@ -145,7 +146,7 @@ fn drift(change: Record, resource: &Transition, limits: Limits) -> Option<Transi
 
     for target in change.records("Details").filter_map(|detail| detail.record("Target")) {
         let Some((values, name)) = target.record("Drift").zip(target.text_of("Name")) else { continue };
-        let is_repeated = drift.changed.insert(name.clone(), Chance::Yes).is_some();
+        let is_repeated = drift.changed.insert(name.clone(), Truth::Yes).is_some();
         if is_repeated {
             continue;
         }
@@ -203,17 +204,17 @@ fn transition(change: Record, limits: Limits) -> Option<Transition<'static>> {
     Some(resource)
 }
 
-fn stated_action(change: Record) -> Option<(Action, Chance)> {
+fn stated_action(change: Record) -> Option<(Action, Truth)> {
     let replacement = change.get("Replacement").and_then(Cursor::written);
     Some(match (change.text_of("Action")?.as_str(), replacement.as_deref()) {
-        ("Add", _) => (Action::Create, Chance::Yes),
-        ("Import", _) => (Action::Import, Chance::Yes),
-        ("Remove", _) => (Action::Delete, Chance::Yes),
-        ("Modify" | "SyncWithActual", Some("True" | "true")) => (Action::Replace, Chance::Yes),
-        ("Modify", Some("False" | "false")) => (Action::Update, Chance::Yes),
+        ("Add", _) => (Action::Create, Truth::Yes),
+        ("Import", _) => (Action::Import, Truth::Yes),
+        ("Remove", _) => (Action::Delete, Truth::Yes),
+        ("Modify" | "SyncWithActual", Some("True" | "true")) => (Action::Replace, Truth::Yes),
+        ("Modify", Some("False" | "false")) => (Action::Update, Truth::Yes),
         // Only CloudFormation's record of the resource changes.
-        ("SyncWithActual", None | Some("False" | "false")) => (Action::NoOp, Chance::Yes),
-        ("Modify" | "Dynamic" | "SyncWithActual", _) => (Action::Replace, Chance::Maybe),
+        ("SyncWithActual", None | Some("False" | "false")) => (Action::NoOp, Truth::Yes),
+        ("Modify" | "Dynamic" | "SyncWithActual", _) => (Action::Replace, Truth::Maybe),
         _ => return None,
     })
 }
@@ -238,7 +239,7 @@ fn read_detail(detail: Record, resource: &mut Transition, sides: &mut [Definitio
     let name = if is_property { target.text_of("Name").or(attribute) } else { attribute };
     let Some(name) = name else { return };
 
-    let is_first = resource.changed.insert(name.clone(), Chance::Yes).is_none();
+    let is_first = resource.changed.insert(name.clone(), Truth::Yes).is_none();
     let path = target.text_of("Path").and_then(|path| Some(path.strip_prefix("/Properties/")?.to_owned()));
     let path = path.unwrap_or_else(|| name.clone());
     if resource.action == Action::Replace {
@@ -261,7 +262,7 @@ fn read_detail(detail: Record, resource: &mut Transition, sides: &mut [Definitio
     if is_first && is_property && (resource.has_values || !old.is_absent()) {
         let unmasked = new.rewrite(&|value| value.scalar()?.contains("****").then_some(Expr::Unknown));
         let planned =
-            if Differ::STATIC.differs(old, &unmasked) == Chance::No { Expr::Unknown } else { unmasked };
+            if Differ::STATIC.differs(old, &unmasked) == Truth::No { Expr::Unknown } else { unmasked };
         set_property(&mut sides[1], &name, planned);
     }
 }
@@ -269,8 +270,8 @@ fn read_detail(detail: Record, resource: &mut Transition, sides: &mut [Definitio
 /// Records a path if its change requires, or may require, replacement.
 fn add_forcing_path(resource: &mut Transition, target: Record, path: &str) {
     let chance = match target.text_of("RequiresRecreation").as_deref() {
-        Some("Always") => Chance::Yes,
-        Some("Conditionally") => Chance::Maybe,
+        Some("Always") => Truth::Yes,
+        Some("Conditionally") => Truth::Maybe,
         _ => return,
     };
     match resource.forced_by.last_mut() {

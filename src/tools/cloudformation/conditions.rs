@@ -1,7 +1,8 @@
 //! Decides whether an update can turn a condition on or off, by searching for parameter values that do (backtracking, with a budget).
 
-use super::difference::{Chance, Differ};
+use super::difference::Differ;
 use super::value::{Expr, Fields};
+use crate::model::Truth;
 use std::collections::BTreeSet;
 
 /// Beyond these limits, a condition may change either way.
@@ -16,7 +17,7 @@ pub struct Toggle {
 
 /// `allowed` has the `AllowedValues` of parameters.
 pub fn toggle([old, new]: [&Expr; 2], differ: Differ, allowed: &Fields) -> Toggle {
-    if differ.differs(old, new) == Chance::No {
+    if differ.differs(old, new) == Truth::No {
         return Toggle::default();
     }
     if old.size() + new.size() > MAX_SIZE {
@@ -45,19 +46,19 @@ enum Formula<'v> {
 
 impl Formula<'_> {
     /// Evaluates with the values of the first variables.
-    fn holds(&self, values: &[ParameterValue], steps: &mut usize) -> Chance {
+    fn holds(&self, values: &[ParameterValue], steps: &mut usize) -> Truth {
         *steps += 1;
         match self {
             Formula::Constant(holds) => (*holds).into(),
             Formula::Equals(variable, text) => {
-                values.get(*variable).map_or(Chance::Maybe, |value| (*value == Some(*text)).into())
+                values.get(*variable).map_or(Truth::Maybe, |value| (*value == Some(*text)).into())
             }
             Formula::Not(operand) => !operand.holds(values, steps),
             Formula::And(operands) => {
-                operands.iter().map(|operand| operand.holds(values, steps)).fold(Chance::Yes, Chance::min)
+                operands.iter().map(|operand| operand.holds(values, steps)).fold(Truth::Yes, Truth::min)
             }
             Formula::Or(operands) => {
-                operands.iter().map(|operand| operand.holds(values, steps)).fold(Chance::No, Chance::max)
+                operands.iter().map(|operand| operand.holds(values, steps)).fold(Truth::No, Truth::max)
             }
         }
     }
@@ -109,7 +110,7 @@ impl<'v> Variables<'v> {
             if variable.side == side {
                 variable.subject == subject && !subject.contains(&|value| *value == Expr::Unknown)
             } else {
-                self.differ.differs(variable.subject, subject) == Chance::No
+                self.differ.differs(variable.subject, subject) == Truth::No
             }
         };
         let index = self.all.iter().position(is_same).unwrap_or(self.all.len());
@@ -133,8 +134,8 @@ impl<'s> Search<'s> {
     fn finds_values(&mut self, values: &mut Vec<ParameterValue<'s>>) -> bool {
         let chance =
             self.holds.holds(values, &mut self.steps).min(!self.fails.holds(values, &mut self.steps));
-        if chance != Chance::Maybe || self.steps > MAX_STEPS {
-            return chance > Chance::No;
+        if chance != Truth::Maybe || self.steps > MAX_STEPS {
+            return chance > Truth::No;
         }
         self.domains[values.len()].iter().any(|value| {
             values.push(*value);

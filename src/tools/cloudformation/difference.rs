@@ -2,31 +2,8 @@
 
 use super::ssm;
 use super::value::{Expr, split_reference};
-use crate::model::is_mangled;
+use crate::model::{Truth, is_mangled};
 use std::collections::BTreeMap;
-
-/// Three-valued logic, in which `min` is conjunction and `max` is disjunction.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Chance {
-    #[default]
-    No,
-    Maybe,
-    Yes,
-}
-
-impl From<bool> for Chance {
-    fn from(holds: bool) -> Chance {
-        if holds { Chance::Yes } else { Chance::No }
-    }
-}
-
-impl std::ops::Not for Chance {
-    type Output = Chance;
-
-    fn not(self) -> Chance {
-        if self == Chance::Maybe { self } else { (self == Chance::No).into() }
-    }
-}
 
 /// A value that an expression uses but does not show.
 #[derive(Clone, Copy)]
@@ -43,24 +20,24 @@ pub enum Symbol<'v> {
 
 /// Wraps a function that tells whether the deployment changes the value of a symbol.
 #[derive(Clone, Copy)]
-pub struct Differ<'s>(pub &'s dyn Fn(Symbol) -> Chance);
+pub struct Differ<'s>(pub &'s dyn Fn(Symbol) -> Truth);
 
 impl Differ<'_> {
     /// Assumes that every symbol keeps its value.
     pub const STATIC: Differ<'static> = Differ(&|symbol| match symbol {
-        Symbol::StackOutput(_, false) => Chance::Maybe,
-        Symbol::MangledText => Chance::Yes,
-        _ => Chance::No,
+        Symbol::StackOutput(_, false) => Truth::Maybe,
+        Symbol::MangledText => Truth::Yes,
+        _ => Truth::No,
     });
 
     /// Whether two expressions have different values at deployment. The wrapped function answers for symbols,
     /// such as parameters and references.
-    pub fn differs(self, old: &Expr, new: &Expr) -> Chance {
+    pub fn differs(self, old: &Expr, new: &Expr) -> Truth {
         use Expr::{Absent, Call, List, Literal, Map, Parameter, Reference, Text, Typed, Unknown};
         match (old, new) {
-            (Unknown, _) | (_, Unknown) => Chance::Maybe,
-            (Absent, Absent) => Chance::No,
-            (Text(old), Typed(new)) | (Typed(old), Text(new)) if old == new => Chance::Maybe,
+            (Unknown, _) | (_, Unknown) => Truth::Maybe,
+            (Absent, Absent) => Truth::No,
+            (Text(old), Typed(new)) | (Typed(old), Text(new)) if old == new => Truth::Maybe,
             (Text(before) | Literal(before) | Typed(before), Text(after) | Literal(after) | Typed(after)) => {
                 let chance = if is_mangled(before, after) {
                     self.0(Symbol::MangledText)
@@ -80,28 +57,28 @@ impl Differ<'_> {
                 .unwrap_or_default(),
             (List(old), List(new)) if old.len() == new.len() => self.any_differs(old, new),
             (List(_), List(_)) if old.contains(&Expr::is_absent) || new.contains(&Expr::is_absent) => {
-                Chance::Maybe
+                Truth::Maybe
             }
             (Parameter(old), Parameter(new)) if old == new => self.0(Symbol::Parameter(new)),
             (Reference(old), Reference(new)) if old == new => self.0(Symbol::Reference(new)),
-            (Reference(old), Reference(new)) if are_distinct(old, new) => Chance::Yes,
+            (Reference(old), Reference(new)) if are_distinct(old, new) => Truth::Yes,
             (Call(name, before, _), Call(other, after, _)) if reads_stack(name) && reads_stack(other) => {
-                let is_same = name == other && self.differs(before, after) == Chance::No;
+                let is_same = name == other && self.differs(before, after) == Truth::No;
                 self.0(Symbol::StackOutput([old, new], is_same))
             }
             (Call(name, old, _), Call(other, new, _)) if name == other => self.calls_differ(name, old, new),
             // An export always has a value.
-            (Absent, Call(name, ..)) | (Call(name, ..), Absent) if name == "Fn::ImportValue" => Chance::Yes,
-            (one, List(items)) | (List(items), one) if has_several(items) && is_string(one) => Chance::Yes,
-            (Call(..), _) | (_, Call(..)) => Chance::Maybe,
-            (Absent, value) | (value, Absent) if may_be_default(value) => Chance::Maybe,
-            (Absent, _) | (_, Absent) | (List(_), List(_)) => Chance::Yes,
+            (Absent, Call(name, ..)) | (Call(name, ..), Absent) if name == "Fn::ImportValue" => Truth::Yes,
+            (one, List(items)) | (List(items), one) if has_several(items) && is_string(one) => Truth::Yes,
+            (Call(..), _) | (_, Call(..)) => Truth::Maybe,
+            (Absent, value) | (value, Absent) if may_be_default(value) => Truth::Maybe,
+            (Absent, _) | (_, Absent) | (List(_), List(_)) => Truth::Yes,
             _ => self.with_dynamic_references(self.strings_differ(old.parts(), new.parts()), old, new),
         }
     }
 
     /// Compares only the values at a schema path such as `Rules/*/Id`.
-    pub fn differs_at(self, old: &Expr, new: &Expr, path: &str) -> Chance {
+    pub fn differs_at(self, old: &Expr, new: &Expr, path: &str) -> Truth {
         let (step, rest) = path.split_once('/').unwrap_or((path, ""));
         match (old, new) {
             _ if path.is_empty() => self.differs(old, new),
@@ -116,48 +93,47 @@ impl Differ<'_> {
                     .max()
                     .unwrap_or_default()
             }
-            _ => self.differs(old, new).min(Chance::Maybe),
+            _ => self.differs(old, new).min(Truth::Maybe),
         }
     }
 
     /// Whether two lists have different items with the same `key`. Items in any branch of a function may be selected.
-    pub fn edits_item(self, old: &Expr, new: &Expr, key: &str) -> Chance {
+    pub fn edits_item(self, old: &Expr, new: &Expr, key: &str) -> Truth {
         let [before, after] = [old, new].map(|list| items_by_key(list, key));
-        let mut chance = Chance::No;
+        let mut chance = Truth::No;
         for (name, before) in &before {
             let Some(after) = after.get(name) else { continue };
             // If all items equal the first one on the other side, all pairs are equal.
             let pairs = before.iter().map(|item| (*item, after[0]));
             for (old, new) in pairs.chain(after.iter().map(|item| (before[0], *item))) {
                 let fields = old.keys_with(new).filter(|field| *field != key);
-                chance = fields
-                    .map(|field| self.differs(old.get(field), new.get(field)))
-                    .fold(chance, Chance::max);
+                chance =
+                    fields.map(|field| self.differs(old.get(field), new.get(field))).fold(chance, Truth::max);
             }
         }
 
         let is_computed =
             [old, new].iter().any(|list| list.contains(&|value| matches!(value, Expr::Call(..))));
-        chance.min(self.differs(old, new)).min(if is_computed { Chance::Maybe } else { Chance::Yes })
+        chance.min(self.differs(old, new)).min(if is_computed { Truth::Maybe } else { Truth::Yes })
     }
 
-    fn any_differs(self, old: &[Expr], new: &[Expr]) -> Chance {
+    fn any_differs(self, old: &[Expr], new: &[Expr]) -> Truth {
         old.iter().zip(new).map(|(old, new)| self.differs(old, new)).max().unwrap_or_default()
     }
 
-    fn calls_differ(self, name: &str, old: &Expr, new: &Expr) -> Chance {
+    fn calls_differ(self, name: &str, old: &Expr, new: &Expr) -> Truth {
         match (name, old.items(), new.items()) {
             ("Fn::Base64" | "Fn::ToJsonString", ..) => self.differs(old, new),
             // Without a default, the deployed key is among the old entries, so added entries do not matter.
             ("Fn::FindInMap", [Expr::Map(entries), old_key], [new_entries, new_key]) => {
                 let entries = entries.iter().map(|(key, value)| self.differs(value, new_entries.get(key)));
-                entries.fold(self.differs(old_key, new_key), Chance::max).min(Chance::Maybe)
+                entries.fold(self.differs(old_key, new_key), Truth::max).min(Truth::Maybe)
             }
-            _ => self.differs(old, new).min(Chance::Maybe),
+            _ => self.differs(old, new).min(Truth::Maybe),
         }
     }
 
-    fn strings_differ(self, old: &[Expr], new: &[Expr]) -> Chance {
+    fn strings_differ(self, old: &[Expr], new: &[Expr]) -> Truth {
         let is_symbol = |part: &&Expr| part.scalar().is_none();
         let has_same_symbols = old.iter().filter(is_symbol).eq(new.iter().filter(is_symbol));
         let is_aligned =
@@ -171,24 +147,24 @@ impl Differ<'_> {
         if old.len() > 1 && is_aligned && (has_same_symbols || has_same_text()) {
             self.any_differs(old, new)
         } else if has_same_symbols || !have_compatible_prefixes() {
-            Chance::Yes
+            Truth::Yes
         } else {
-            Chance::Maybe
+            Truth::Maybe
         }
     }
 
     /// Corrects the comparison of two strings for the dynamic references in them.
-    fn with_dynamic_references(self, chance: Chance, old: &Expr, new: &Expr) -> Chance {
+    fn with_dynamic_references(self, chance: Truth, old: &Expr, new: &Expr) -> Truth {
         if !old.parts().iter().chain(new.parts()).filter_map(Expr::scalar).any(has_dynamic_reference) {
             return chance;
         }
-        if chance > Chance::No {
-            return Chance::Maybe;
+        if chance > Truth::No {
+            return Truth::Maybe;
         }
         ssm::latest_references(new)
             .iter()
             .map(|name| self.0(Symbol::SsmParameter(name)))
-            .fold(chance, Chance::max)
+            .fold(chance, Truth::max)
     }
 }
 

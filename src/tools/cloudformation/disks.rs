@@ -1,10 +1,9 @@
 //! Translates an instance's `BlockDeviceMappings` to the settings that the data-loss guards read. Terraform has separate blocks for the
 //! root volume and for data disks; a template has one list.
 
-use super::difference::Chance;
 use super::transition::Definition;
 use super::value::Expr;
-use crate::model::Settings;
+use crate::model::{Settings, Truth};
 
 /// Returns the `delete_on_termination` settings of the data disks and of the root volume.
 pub fn settings(instance: &Definition) -> Settings {
@@ -16,7 +15,7 @@ pub fn settings(instance: &Definition) -> Settings {
     }
 
     let is_root = |mapping: &Expr| roots.contains(mapping.get("DeviceName"));
-    let mut deletes_data = Chance::No;
+    let mut deletes_data = Truth::No;
     // Includes the mappings in each branch of a function.
     mappings.visit(&mut |value| {
         if !is_root(value) {
@@ -27,10 +26,10 @@ pub fn settings(instance: &Definition) -> Settings {
     let is_certain = mappings.items().iter().any(|mapping| {
         mapping.get("DeviceName").scalar().is_some()
             && !is_root(mapping)
-            && deletes_volume(mapping) == Chance::Yes
+            && deletes_volume(mapping) == Truth::Yes
     });
     let is_hidden = matches!(mappings, Expr::Unknown | Expr::Text(_));
-    if deletes_data > Chance::No || is_hidden {
+    if deletes_data > Truth::No || is_hidden {
         // An empty setting is unknown.
         let value = if is_certain { "true" } else { "" };
         settings.insert("ebs_block_device.delete_on_termination".into(), value.into());
@@ -46,13 +45,13 @@ pub fn settings(instance: &Definition) -> Settings {
 }
 
 /// A volume that is attached at launch is deleted by default.
-fn deletes_volume(mapping: &Expr) -> Chance {
+fn deletes_volume(mapping: &Expr) -> Truth {
     match mapping.get("Ebs") {
-        Expr::Absent => Chance::No,
+        Expr::Absent => Truth::No,
         volume @ Expr::Map(_) => match volume.get("DeleteOnTermination") {
-            Expr::Absent => Chance::Yes,
-            flag => flag.truth().map_or(Chance::Maybe, Chance::from),
+            Expr::Absent => Truth::Yes,
+            flag => flag.truth().map_or(Truth::Maybe, Truth::from),
         },
-        _ => Chance::Maybe,
+        _ => Truth::Maybe,
     }
 }

@@ -3,10 +3,11 @@
 //! A call becomes a string, so that no path leads into it: `"${If(IsProd, 'db.m7g.large', Size)}"`. If it contains objects, the string is
 //! JSON, in which later stages can still find sensitive keys: `{"${FindInMap(Images, AWS::Region)}": {"eu-west-1": "ami-1"}}`.
 
-use super::difference::{Chance, Differ};
+use super::difference::Differ;
 use super::parameters::StackParameters;
 use super::ssm;
 use super::value::Expr;
+use crate::model::Truth;
 
 /// Shorter secrets are too common to hide wherever they occur.
 const MIN_SECRET_LENGTH: usize = 4;
@@ -27,7 +28,7 @@ impl Formatter<'_> {
             (Expr::List(old), Expr::List(new)) if old.len() == new.len() => {
                 Expr::List(old.iter().zip(new).map(|(old, new)| self.planned(differ, old, new)).collect())
             }
-            _ if differ.differs(old, new) == Chance::No => self.shown(old),
+            _ if differ.differs(old, new) == Truth::No => self.shown(old),
             _ => {
                 let new = self.shown(new);
                 if !old.is_absent() && self.shown(old).to_json() == new.to_json() {

@@ -1,13 +1,13 @@
 //! Traces changed properties to the mappings, conditions and parameters that the update edits.
 
 use super::declarations::DeclarationMasks;
-use super::difference::Chance;
 use super::parameters::StackParameters;
 use super::template::entries;
 use super::text::with_calls;
 use super::transition::{Declaration, Definition, TemplateEdit, Transitions};
 use super::value::Expr;
 use crate::diagnostics::listed;
+use crate::model::Truth;
 use crate::schema::Action;
 use crate::syntax::cursor::Cursor;
 use json_diff::diagnostic::{Code, Problem};
@@ -29,7 +29,7 @@ pub fn find(templates: [Cursor; 2], parameters: &StackParameters) -> BTreeSet<Te
         }
     }
     for (name, change) in &parameters.changes {
-        if *change > Chance::No && parameters.bindings.iter().all(|side| side.values.contains_key(name)) {
+        if *change > Truth::No && parameters.bindings.iter().all(|side| side.values.contains_key(name)) {
             edits.insert((Declaration::Parameter, name.clone()));
         }
     }

@@ -1,13 +1,13 @@
 //! Converts the transitions of a stack to the plan model.
 
-use super::difference::{Chance, Differ, Symbol};
+use super::difference::{Differ, Symbol};
 use super::display::Formatter;
 use super::parameters::StackParameters;
 use super::profile::{CONDITIONAL, PROFILE, TYPE_CHANGE};
 use super::transition::{Definition, Transition, Transitions};
 use super::value::{Expr, split_reference};
 use super::{access, constructs, disks, regrouping, renames, revisions, warnings};
-use crate::model::{ChangeValues, Dependency, OldObject, Rename, ResourceChange, Section, SideSpans};
+use crate::model::{ChangeValues, Dependency, OldObject, Rename, ResourceChange, Section, SideSpans, Truth};
 use crate::schema::{Action, Certainty, Event, LinkKind, ReplaceOrder, Stated};
 use crate::tools::common::builder::PlanBuilder;
 use json_diff::path::{Path, Step};
@@ -57,7 +57,7 @@ impl StackEmitter<'_> {
     pub fn output(&self, builder: &mut PlanBuilder, name: &str, sides: [&Expr; 2]) {
         let chance = self.differ.differs(sides[0], sides[1]);
         let action = match sides {
-            _ if chance == Chance::No => return,
+            _ if chance == Truth::No => return,
             [Expr::Absent, _] => Action::Create,
             [_, Expr::Absent] => Action::Delete,
             _ => Action::Update,
@@ -99,7 +99,7 @@ impl StackEmitter<'_> {
         let mut cascading = BTreeSet::new();
         for (property, target) in &resource.latest().references {
             let is_changed = resource.changed.contains_key(property);
-            let is_cause = is_changed && self.differ.0(Symbol::Reference(target)) > Chance::No;
+            let is_cause = is_changed && self.differ.0(Symbol::Reference(target)) > Truth::No;
             if is_cause {
                 cascading.insert(property.clone());
             }
@@ -175,7 +175,7 @@ impl StackEmitter<'_> {
             }
             return;
         }
-        if old.is_absent() || new.is_absent() || self.differ.differs(old, new) == Chance::No {
+        if old.is_absent() || new.is_absent() || self.differ.differs(old, new) == Truth::No {
             return;
         }
 
@@ -220,15 +220,15 @@ fn literals(value: &Expr) -> Vec<Expr> {
 
 /// A definite replacement also lists the properties that only may force it.
 fn reasons(resource: &Transition) -> Vec<String> {
-    let properties = |wanted: Chance| -> BTreeSet<&str> {
+    let properties = |wanted: Truth| -> BTreeSet<&str> {
         let paths = resource
             .forced_by
             .iter()
-            .filter(|(_, chance)| resource.chance == Chance::Yes && *chance == wanted);
+            .filter(|(_, chance)| resource.chance == Truth::Yes && *chance == wanted);
         paths.filter_map(|(path, _)| path.split('/').next()).collect()
     };
-    let possible = properties(Chance::Maybe);
-    let definite = properties(Chance::Yes);
+    let possible = properties(Truth::Maybe);
+    let definite = properties(Truth::Yes);
     let conditional = possible.difference(&definite).map(|name| [CONDITIONAL, name].concat());
     resource.reason.map(str::to_owned).into_iter().chain(conditional).collect()
 }
@@ -240,8 +240,8 @@ fn replace_order(resource: &Transition) -> Option<ReplaceOrder> {
     Some(if resource.schema?.deletes_first { ReplaceOrder::DeleteFirst } else { ReplaceOrder::CreateFirst })
 }
 
-fn certainty(chance: Chance) -> Certainty {
-    if chance == Chance::Yes { Certainty::Definite } else { Certainty::Possible }
+fn certainty(chance: Truth) -> Certainty {
+    if chance == Truth::Yes { Certainty::Definite } else { Certainty::Possible }
 }
 
 /// Follows a schema path as far as both sides are maps, which is where the report shows the difference.

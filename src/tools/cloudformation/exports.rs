@@ -1,12 +1,12 @@
 //! Relates the exports of the given stacks to the imports of the others.
 
-use super::difference::{Chance, reads_stack};
+use super::difference::reads_stack;
 use super::display::Formatter;
 use super::parameters::StackParameters;
 use super::producers::{Producer, Producers, StackOutput};
 use super::value::{Expr, split_reference};
 use super::{NEW, OLD};
-use crate::model::Plan;
+use crate::model::{Plan, Truth};
 use crate::schema::{ExportInUse, ImportName};
 use indexmap::IndexSet;
 use json_diff::diagnostic::{Code, Problem};
@@ -19,7 +19,7 @@ pub fn relate(plan: &mut Plan, own: &[Producer], producers: &Producers, all_impo
 
         for export in &stack.changed_exports {
             let importers = all_importers.of(stack, &export.output);
-            if export.chance < Chance::Yes || importers.is_empty() {
+            if export.chance < Truth::Yes || importers.is_empty() {
                 plan.problems.push(conditional_warning(&export.output));
                 continue;
             }

@@ -1,12 +1,12 @@
 //! Decides whether a value from outside the two templates changes, and records the assumptions that this takes.
 
-use super::difference::Chance;
 use super::display::Formatter;
 use super::parameters::StackParameters;
 use super::producers::{Location, Producers, StackOutput};
 use super::ssm;
 use super::value::Expr;
 use super::{NEW, OLD};
+use crate::model::Truth;
 use indexmap::IndexMap;
 use json_diff::diagnostic::{Code, Problem};
 use std::cell::RefCell;
@@ -65,7 +65,7 @@ impl<'r> Resolver<'r> {
         Resolver { producers, doubted, lookups: RefCell::default() }
     }
 
-    pub fn change(&self, external: External, consumer: &Location) -> Chance {
+    pub fn change(&self, external: External, consumer: &Location) -> Truth {
         let key = match &external {
             External::SsmParameter(name) => name.to_json(),
             External::StackOutput { calls: [old, new], is_same } => {
@@ -84,9 +84,9 @@ impl<'r> Resolver<'r> {
         });
 
         match lookup.answer {
-            Resolution::Unchanged => Chance::No,
-            Resolution::Assumed(assumption, _) if self.doubted != Some(assumption) => Chance::No,
-            _ => Chance::Maybe,
+            Resolution::Unchanged => Truth::No,
+            Resolution::Assumed(assumption, _) if self.doubted != Some(assumption) => Truth::No,
+            _ => Truth::Maybe,
         }
     }
 

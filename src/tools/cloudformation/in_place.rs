@@ -1,8 +1,9 @@
 //! Rules out replacements by settings that did not change. Only templates show those: `cdk diff` omits them.
 
-use super::difference::{Chance, Differ};
+use super::difference::Differ;
 use super::transition::Definition;
 use super::value::Expr;
+use crate::model::Truth;
 use serde_json::Value;
 
 /// Stands for a part of a string that is not known offline.
@@ -30,7 +31,7 @@ fn is_off(value: &Expr, path: &str) -> bool {
 /// That ID came from the old `Create` or `Update` call, so all four calls must state the same one.
 pub fn repeats_physical_id([old, new]: [&Definition; 2], differ: Differ) -> bool {
     let [old_handler, new_handler] = [old, new].map(|side| side.properties.get("ServiceToken"));
-    if !new.is_custom() || differ.differs(old_handler, new_handler) > Chance::No {
+    if !new.is_custom() || differ.differs(old_handler, new_handler) > Truth::No {
         return false;
     }
 

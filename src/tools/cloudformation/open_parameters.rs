@@ -1,17 +1,18 @@
 //! Names the parameters that could settle a possible replacement or deletion.
 
-use super::difference::{Chance, Differ};
+use super::difference::Differ;
 use super::transition::Transition;
 use super::update::StackUpdate;
 use super::value::Expr;
 use crate::diagnostics::listed;
+use crate::model::Truth;
 use crate::schema::Action;
 use json_diff::diagnostic::{Code, Problem};
 use std::collections::BTreeSet;
 
 pub fn note(update: &StackUpdate, differ: Differ) -> Option<Problem> {
     let is_open = |each: &&Transition| {
-        each.chance == Chance::Maybe && (each.action == Action::Replace || each.is_removal())
+        each.chance == Truth::Maybe && (each.action == Action::Replace || each.is_removal())
     };
 
     let mut names = BTreeSet::new();
@@ -40,7 +41,7 @@ fn deciding_values<'t>(resource: &'t Transition, differ: Differ) -> Vec<&'t Expr
 
     for (path, _) in &resource.forced_by {
         let property = path.split('/').next().unwrap_or_default();
-        if differ.differs_at(&old.properties, &new.properties, path) == Chance::Maybe {
+        if differ.differs_at(&old.properties, &new.properties, path) == Truth::Maybe {
             collect_undecided([old, new].map(|side| side.properties.get(property)), differ, &mut values);
         }
     }
@@ -59,7 +60,7 @@ fn collect_undecided<'v>([old, new]: [&'v Expr; 2], differ: Differ, found: &mut 
                 collect_undecided(pair.into(), differ, found);
             }
         }
-        _ if differ.differs(old, new) == Chance::Maybe => found.extend([old, new]),
+        _ if differ.differs(old, new) == Truth::Maybe => found.extend([old, new]),
         _ => {}
     }
 }

@@ -3,10 +3,11 @@
 //! A default is never taken for the deployed value. A parameter without a supplied value stays symbolic and keeps its unknown value,
 //! unless its declaration changes. For a Systems Manager parameter, that value is a name, which is looked up separately.
 
-use super::difference::{Chance, Differ};
+use super::difference::Differ;
 use super::ssm;
 use super::value::{Expr, Fields};
 use super::{NEW, OLD};
+use crate::model::Truth;
 use crate::syntax::cursor::Cursor;
 use indexmap::IndexMap;
 use std::collections::{BTreeMap, BTreeSet};
@@ -31,7 +32,7 @@ pub struct StackArguments {
     /// Old and new.
     pub values: [Fields; 2],
     /// Whether each value from a parent stack changes.
-    pub changes: IndexMap<String, Chance>,
+    pub changes: IndexMap<String, Truth>,
     /// Whether the parent computes the whole map of values, and it may change.
     pub all_may_change: bool,
     /// The values from a parent stack that may name a public Systems Manager parameter.
@@ -42,7 +43,7 @@ pub struct StackArguments {
 pub struct StackParameters {
     /// Old and new.
     pub bindings: [Bindings; 2],
-    pub changes: IndexMap<String, Chance>,
+    pub changes: IndexMap<String, Truth>,
     /// Parameters that either template declares `NoEcho`.
     pub no_echo: BTreeSet<String>,
     /// Their defaults, allowed values and supplied values.
@@ -92,10 +93,10 @@ impl StackParameters {
         let texts = supplied.map(|value| value?.scalar());
         let values = [OLD, NEW].map(|side| typed(declarations[side], texts[side]?, inherited.is_some()));
         let change = if let [Some(old), Some(new)] = &values {
-            let dynamic = if inherited == Some(Chance::Maybe) { Chance::Maybe } else { Chance::No };
+            let dynamic = if inherited == Some(Truth::Maybe) { Truth::Maybe } else { Truth::No };
             Differ::STATIC.differs(old, new).max(dynamic)
         } else if arguments.all_may_change {
-            Chance::Maybe
+            Truth::Maybe
         } else {
             symbolic_change(declarations, texts, inherited, is_redeclared)
         };
@@ -165,7 +166,7 @@ impl StackParameters {
     /// The public Systems Manager parameter from which a parameter takes its value, unless that parameter is edited.
     pub fn public_source(&self, value: &Expr) -> Option<&str> {
         let Expr::Parameter(name) = value else { return None };
-        if self.changes.get(name).is_some_and(|change| *change > Chance::No) {
+        if self.changes.get(name).is_some_and(|change| *change > Truth::No) {
             return None;
         }
         self.sources.get(name)?.iter().find_map(ssm::public_path)
@@ -185,22 +186,22 @@ impl StackParameters {
 fn symbolic_change(
     declarations: [&Expr; 2],
     supplied: [Option<&str>; 2],
-    inherited: Option<Chance>,
+    inherited: Option<Truth>,
     is_redeclared: bool,
-) -> Chance {
+) -> Truth {
     let [was_ssm, is_ssm] = declarations.map(is_from_ssm);
     if was_ssm != is_ssm {
-        return Chance::Maybe;
+        return Truth::Maybe;
     }
     if let Some(change) = inherited {
-        return if is_ssm { change.min(Chance::Maybe) } else { change };
+        return if is_ssm { change.min(Truth::Maybe) } else { change };
     }
 
     let [old_name, new_name] =
         [OLD, NEW].map(|side| supplied[side].or(declarations[side].get("Default").scalar()));
     let reads_other_ssm_parameter = is_ssm && old_name != new_name;
     let may_follow_declaration = is_redeclared && supplied.contains(&None);
-    if reads_other_ssm_parameter || may_follow_declaration { Chance::Maybe } else { Chance::No }
+    if reads_other_ssm_parameter || may_follow_declaration { Truth::Maybe } else { Truth::No }
 }
 
 /// The parameters that both templates declare, with declarations that can lead to different values.

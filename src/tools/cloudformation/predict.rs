@@ -1,13 +1,14 @@
 //! Predicts the action for one resource, and its effect on references to it.
 
 use super::conditions::toggle;
-use super::difference::{Chance, Differ, is_identifier};
+use super::difference::{Differ, is_identifier};
 use super::facts::TypeBehavior;
 use super::in_place::{declines_replacement, repeats_physical_id};
 use super::profile::{REMOVED, TYPE_CHANGE};
 use super::schemas::{SchemaTable, TypeSchema};
 use super::transition::{CONDITION, DELETION_POLICY, Definition, REPLACE_POLICY, Transition, Transitions};
 use super::value::{Expr, Fields};
+use crate::model::Truth;
 use crate::providers::assets::{ASSET_HASH_DIGITS, is_asset_hash};
 use crate::schema::Action;
 
@@ -26,8 +27,8 @@ pub struct StackScope<'p, 's> {
 pub fn predict<'s>(resource: &Transition, scope: &StackScope<'_, 's>) -> Transition<'s> {
     let StackScope { schemas, differ, allowed, may_be_removed } = *scope;
     let mut result = Transition::new(resource.id.clone(), [resource.old.clone(), resource.new.clone()]);
-    let old = resource.old.as_deref().filter(|old| exists(old) > Chance::No);
-    let new = resource.new.as_deref().filter(|new| exists(new) > Chance::No);
+    let old = resource.old.as_deref().filter(|old| exists(old) > Truth::No);
+    let new = resource.new.as_deref().filter(|new| exists(new) > Truth::No);
 
     match (old, new) {
         (Some(old), Some(new)) => {
@@ -38,7 +39,7 @@ pub fn predict<'s>(resource: &Transition, scope: &StackScope<'_, 's>) -> Transit
                 result = possible_removal(result);
             } else if toggle.may_turn_on && result.action == Action::NoOp {
                 result.action = Action::Create;
-                result.chance = Chance::Maybe;
+                result.chance = Truth::Maybe;
                 result.reason = Some(CONDITION);
             }
         }
@@ -64,8 +65,8 @@ pub fn predict<'s>(resource: &Transition, scope: &StackScope<'_, 's>) -> Transit
     result
 }
 
-fn exists(resource: &Definition) -> Chance {
-    resource.condition.truth().map_or(Chance::Maybe, Chance::from)
+fn exists(resource: &Definition) -> Truth {
+    resource.condition.truth().map_or(Truth::Maybe, Truth::from)
 }
 
 /// Records the changed properties of a resource that exists on both sides, and whether it is updated or
@@ -74,18 +75,18 @@ fn modify(result: &mut Transition, [old, new]: [&Definition; 2], schemas: &Schem
     let mut updated = differ.differs(&old.attributes, &new.attributes);
     for name in old.properties.keys_with(&new.properties) {
         let chance = differ.differs(old.properties.get(name), new.properties.get(name));
-        if chance > Chance::No {
+        if chance > Truth::No {
             result.changed.insert(name.clone(), chance);
             updated = updated.max(chance);
         }
     }
-    if updated == Chance::Maybe && adds_or_removes_value(&old.properties, &new.properties) {
-        updated = Chance::Yes;
+    if updated == Truth::Maybe && adds_or_removes_value(&old.properties, &new.properties) {
+        updated = Truth::Yes;
     }
 
-    let mut replaced = Chance::No;
+    let mut replaced = Truth::No;
     if old.r#type != new.r#type {
-        replaced = Chance::Yes;
+        replaced = Truth::Yes;
         result.reason = Some(TYPE_CHANGE);
     } else if !result.changed.is_empty() && !repeats_physical_id([old, new], differ) {
         let mut schema = schemas.get(&new.r#type);
@@ -96,11 +97,11 @@ fn modify(result: &mut Transition, [old, new]: [&Definition; 2], schemas: &Schem
             replacement(schema, new.behavior(), &old.properties, &new.properties, differ);
     }
 
-    if replaced > Chance::No {
+    if replaced > Truth::No {
         result.action = Action::Replace;
         result.chance = replaced.min(exists(old));
         result.retention = result.worst_retention(REPLACE_POLICY);
-    } else if updated > Chance::No {
+    } else if updated > Truth::No {
         result.action = Action::Update;
         result.chance = updated.min(exists(old));
     }
@@ -132,11 +133,11 @@ pub fn replacement(
     old: &Expr,
     new: &Expr,
     differ: Differ,
-) -> (Chance, Vec<(String, Chance)>) {
-    let mut replaced = Chance::No;
+) -> (Truth, Vec<(String, Truth)>) {
+    let mut replaced = Truth::No;
     let mut paths = Vec::new();
-    let mut add = |path: &str, chance: Chance| {
-        if chance > Chance::No {
+    let mut add = |path: &str, chance: Truth| {
+        if chance > Truth::No {
             replaced = replaced.max(chance);
             paths.push((path.to_owned(), chance));
         }
@@ -145,14 +146,14 @@ pub fn replacement(
     for name in old.keys_with(new).filter(|name| schema.is_none() || name.starts_with("Fn::")) {
         let [old, new] = [old, new].map(|side| side.get(name));
         if behavior.updates_assets_in(name) {
-            add(name, differ.differs(&without_hashes(old), &without_hashes(new)).min(Chance::Maybe));
+            add(name, differ.differs(&without_hashes(old), &without_hashes(new)).min(Truth::Maybe));
         } else if !behavior.updates_in_place(name) {
-            add(name, differ.differs(old, new).min(Chance::Maybe));
+            add(name, differ.differs(old, new).min(Truth::Maybe));
         }
     }
 
     if let Some(schema) = schema {
-        for (list, at_most) in [(schema.create_only, Chance::Yes), (schema.conditional, Chance::Maybe)] {
+        for (list, at_most) in [(schema.create_only, Truth::Yes), (schema.conditional, Truth::Maybe)] {
             for path in list.split_ascii_whitespace() {
                 add(path, differ.differs_at(old, new, path).min(at_most));
             }
@@ -181,24 +182,24 @@ fn possible_removal(mut kept: Transition) -> Transition {
     let mut removal = Transition::new(kept.id.clone(), [kept.old.clone(), kept.new.clone()]);
     removal.retention = removal.worst_retention(DELETION_POLICY);
     removal.action = removal.retention.removal();
-    removal.chance = Chance::Maybe;
+    removal.chance = Truth::Maybe;
     removal.reason = Some(CONDITION);
     removal.changed.clone_from(&kept.changed);
 
-    kept.chance = Chance::Maybe;
+    kept.chance = Truth::Maybe;
     kept.is_accounted_for = kept.action == Action::Replace && kept.retention <= removal.retention;
     removal.alternative = (kept.action != Action::NoOp).then(|| Box::new(kept));
     removal
 }
 
 /// Whether `Fn::GetAtt` returns another value after the update, or `Ref` if `attribute` is empty.
-pub fn reference_change(target: &Transition, attribute: &str) -> Chance {
+pub fn reference_change(target: &Transition, attribute: &str) -> Truth {
     // A reference is valid only while its target exists.
-    let Some(target) = target.if_kept().filter(|kept| kept.action != Action::NoOp) else { return Chance::No };
+    let Some(target) = target.if_kept().filter(|kept| kept.action != Action::NoOp) else { return Truth::No };
     let behavior = target.latest().behavior();
     let change_of = |property: &str| target.changed.get(property).copied().unwrap_or_default();
     let direct = change_of(attribute.split('.').next().unwrap_or_default());
-    let derived = behavior.attribute_source(attribute).map_or(Chance::No, change_of);
+    let derived = behavior.attribute_source(attribute).map_or(Truth::No, change_of);
 
     // A nested stack or a handler can return other attributes after any update.
     let is_from_handler = target.latest().is_custom()
@@ -206,9 +207,9 @@ pub fn reference_change(target: &Transition, attribute: &str) -> Chance {
         && behavior.attribute_source(attribute).is_none();
     let is_computed = behavior.is_nested_stack() || is_from_handler;
     let indirect = match target.action {
-        Action::Update => Chance::from(is_computed && !attribute.is_empty()).min(Chance::Maybe),
+        Action::Update => Truth::from(is_computed && !attribute.is_empty()).min(Truth::Maybe),
         _ if is_identifier(attribute) => target.chance,
-        _ => Chance::Maybe,
+        _ => Truth::Maybe,
     };
     direct.max(derived).max(indirect)
 }

@@ -1,7 +1,7 @@
 //! Predicts the update of a stack, and of its nested stacks, from two templates.
 
 use super::context::TemplateContext;
-use super::difference::{Chance, Differ};
+use super::difference::Differ;
 use super::edits;
 use super::emit::StackEmitter;
 use super::externals::{Lookups, Resolver};
@@ -18,7 +18,7 @@ use super::update::{OutputChanges, StackUpdate};
 use super::value::Expr;
 use super::{NEW, OLD};
 use crate::diagnostics::listed;
-use crate::model::Plan;
+use crate::model::{Plan, Truth};
 use crate::schema::{Action, Format, RemovedProtection};
 use crate::tools::common::builder::{DEFAULT_STACK, PlanBuilder};
 use crate::tools::common::extract::with_marks;
@@ -164,7 +164,7 @@ impl<'p> StackPredictor<'p> {
             self.builder.report(Code::PlanIncomplete, format!("a circular dependency affects {ids}"), None);
         }
 
-        let stack_chance = parent.map_or(Chance::Yes, |parent| parent.chance);
+        let stack_chance = parent.map_or(Truth::Yes, |parent| parent.chance);
         let may_be_removed =
             parent.is_some_and(|parent| parent.action == Action::Delete && parent.new.is_some());
         for index in ordered.into_iter().chain(cyclic) {
@@ -260,7 +260,7 @@ impl<'p> StackPredictor<'p> {
     /// stack was not read.
     fn nested_stack(&mut self, resource: &Transition, arguments: &StackArguments) -> Option<OutputChanges> {
         let is_disabled = resource.sides().all(|side| side.condition.truth() == Some(false));
-        let is_retained = resource.action == Action::Forget && resource.chance == Chance::Yes;
+        let is_retained = resource.action == Action::Forget && resource.chance == Truth::Yes;
         if is_disabled || is_retained {
             return None;
         }
@@ -333,6 +333,6 @@ fn nested_arguments(
     }
 
     let is_computed = passed.iter().any(|side| !matches!(side, Expr::Map(_) | Expr::Absent));
-    arguments.all_may_change = is_computed && differ.differs(old, new) > Chance::No;
+    arguments.all_may_change = is_computed && differ.differs(old, new) > Truth::No;
     arguments
 }

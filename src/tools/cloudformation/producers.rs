@@ -1,7 +1,8 @@
 //! Resolves the values that one stack reads from another: outputs, exports and Systems Manager parameters.
 
-use super::difference::{Chance, Differ};
+use super::difference::Differ;
 use super::value::Expr;
+use crate::model::Truth;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Where a stack is deployed. Each `Expr` is absent unless it is known.
@@ -76,7 +77,7 @@ impl ExportIndex {
 /// An export of the deployed stack that the update changes or may change.
 pub struct ChangedExport {
     pub output: String,
-    pub chance: Chance,
+    pub chance: Truth,
     pub is_removed: bool,
 }
 
@@ -99,7 +100,7 @@ impl StackOutput<'_> {
             return !producer.changed.contains(self.name);
         }
         let [before, after] = [producer.outputs[0].get(self.name), producer.outputs[1].get(new.name)];
-        let is_kept = |field| Differ::STATIC.differs(before.get(field), after.get(field)) == Chance::No;
+        let is_kept = |field| Differ::STATIC.differs(before.get(field), after.get(field)) == Truth::No;
         !producer.unstable.contains(new.name) && is_kept("Value") && is_kept("Condition")
     }
 }
@@ -174,11 +175,11 @@ impl Producers {
         let mut found = Vec::new();
         for producer in reachable {
             let stack_matches = if is_import {
-                Chance::Yes
+                Truth::Yes
             } else {
                 same_name(argument.get("StackName"), &producer.location.name)
             };
-            if stack_matches == Chance::No {
+            if stack_matches == Truth::No {
                 continue;
             }
 
@@ -193,8 +194,8 @@ impl Producers {
                 } else {
                     stack_matches.min(same_name(argument.get("OutputName"), &Expr::Text(name.clone())))
                 };
-                if chance > Chance::No {
-                    found.push(StackOutput { producer, name, is_exact: chance == Chance::Yes });
+                if chance > Truth::No {
+                    found.push(StackOutput { producer, name, is_exact: chance == Truth::Yes });
                 }
             }
         }
@@ -210,14 +211,14 @@ impl Producers {
         let all = self.stacks.iter().flatten();
         let reachable = all.filter(|each| each.location.may_be_in(&consumer.account, &consumer.region));
         let mut changed = reachable.flat_map(|each| &each.changed_parameters);
-        changed.find(|(_, written)| same_name(name, written) > Chance::No).map(|(id, _)| id.as_str())
+        changed.find(|(_, written)| same_name(name, written) > Truth::No).map(|(id, _)| id.as_str())
     }
 }
 
 /// Compares names from two templates. A name with unknown parts may be any name with a compatible start and end.
-fn same_name(a: &Expr, b: &Expr) -> Chance {
+fn same_name(a: &Expr, b: &Expr) -> Truth {
     if a.is_absent() || b.is_absent() {
-        return Chance::No;
+        return Truth::No;
     }
     if let Some((a, b)) = a.scalar().zip(b.scalar()) {
         return (a == b).into();
@@ -227,5 +228,5 @@ fn same_name(a: &Expr, b: &Expr) -> Chance {
     let [a_end, b_end] = [a, b].map(|name| name.parts().last().and_then(Expr::scalar).unwrap_or(""));
     let is_compatible = (a_start.starts_with(b_start) || b_start.starts_with(a_start))
         && (a_end.ends_with(b_end) || b_end.ends_with(a_end));
-    Chance::from(is_compatible).min(Chance::Maybe)
+    Truth::from(is_compatible).min(Truth::Maybe)
 }

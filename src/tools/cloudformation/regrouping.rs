@@ -1,8 +1,9 @@
 //! Finds the policies whose statements are only split, merged or reordered, as after an upgrade of the CDK.
 
-use super::difference::{Chance, Differ};
+use super::difference::Differ;
 use super::transition::Transition;
 use super::value::Expr;
+use crate::model::Truth;
 use crate::schema::Action;
 use json_diff::path::{Path, Step};
 
@@ -32,7 +33,7 @@ fn search([old, new]: [&Expr; 2], differ: Differ, path: &mut Vec<Step>, found: &
         && document.contains("Policy")
     {
         // A reference to a replaced resource is written as before.
-        if differ.differs(new, new) == Chance::No && have_same_grants(old, new) {
+        if differ.differs(new, new) == Truth::No && have_same_grants(old, new) {
             found.push(Path(path.clone()));
         }
         return;

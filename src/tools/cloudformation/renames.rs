@@ -4,12 +4,12 @@
 //! construct paths comparable, so the clues repeat until they find nothing new.
 
 use super::constructs::scope;
-use super::difference::{Chance, Differ};
+use super::difference::Differ;
 use super::predict::replacement;
 use super::transition::{Definition, Transition, Transitions};
 use super::value::{Expr, split_reference};
 use crate::diagnostics::listed;
-use crate::model::{ATTRIBUTES, Rename};
+use crate::model::{ATTRIBUTES, Rename, Truth};
 use crate::providers::routine::RoutineType;
 use crate::schema::{Action, Grade};
 use indexmap::IndexMap;
@@ -227,7 +227,7 @@ impl<'t> RenameSearch<'t> {
         Rename {
             to,
             grade,
-            has_changes: Differ::STATIC.differs(&pinned, &new.properties) > Chance::No,
+            has_changes: Differ::STATIC.differs(&pinned, &new.properties) > Truth::No,
             forcing: forced_by.into_iter().map(|(path, _)| path).filter(is_known).map(property).collect(),
         }
     }

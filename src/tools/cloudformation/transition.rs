@@ -1,10 +1,9 @@
 //! One logical ID before and after an update, from a change set, `cdk diff` or two templates.
 
-use super::difference::Chance;
 use super::facts::TypeBehavior;
 use super::schemas::TypeSchema;
 use super::value::{Expr, Fields, split_reference};
-use crate::model::OldObject;
+use crate::model::{OldObject, Truth};
 use crate::schema::Action;
 use indexmap::IndexMap;
 use std::collections::BTreeSet;
@@ -184,13 +183,13 @@ pub struct Transition<'s> {
     pub schema: Option<TypeSchema<'s>>,
     pub action: Action,
     /// Whether the action happens.
-    pub chance: Chance,
+    pub chance: Truth,
     pub reason: Option<&'static str>,
     pub retention: Retention,
     /// Top-level properties that change or may change.
-    pub changed: IndexMap<String, Chance>,
+    pub changed: IndexMap<String, Truth>,
     /// Schema paths that force or may force replacement.
-    pub forced_by: Vec<(String, Chance)>,
+    pub forced_by: Vec<(String, Truth)>,
     /// False if the input shows only changed values, or none.
     pub has_values: bool,
     /// Whether other changes in the report account for any data that this one deletes.
@@ -208,7 +207,7 @@ impl<'s> Transition<'s> {
             new,
             schema: None,
             action: Action::NoOp,
-            chance: Chance::Yes,
+            chance: Truth::Yes,
             reason: None,
             retention: Retention::Delete,
             changed: IndexMap::new(),
@@ -244,10 +243,10 @@ impl<'s> Transition<'s> {
     /// Every change to a custom resource is a conditional replacement, but some handlers are known to update it in place.
     pub fn keeps_physical_id(&self) -> bool {
         let behavior = self.latest().behavior();
-        let is_in_place = |(path, _): &(String, Chance)| {
+        let is_in_place = |(path, _): &(String, Truth)| {
             path.split('/').next().is_some_and(|name| behavior.updates_in_place(name))
         };
-        self.chance == Chance::Maybe && !self.forced_by.is_empty() && self.forced_by.iter().all(is_in_place)
+        self.chance == Truth::Maybe && !self.forced_by.is_empty() && self.forced_by.iter().all(is_in_place)
     }
 
     pub fn destroys(&self) -> bool {

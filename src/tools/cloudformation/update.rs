@@ -1,7 +1,7 @@
 //! The evaluated old and new template of one stack.
 
 use super::constructs::construct_name;
-use super::difference::{Chance, Differ, Symbol};
+use super::difference::{Differ, Symbol};
 use super::edits::{self, OWN_CONDITION};
 use super::evaluate::Evaluator;
 use super::exports::collect_imports;
@@ -15,6 +15,7 @@ use super::transition::{Definition, Transition, Transitions};
 use super::value::{Expr, split_reference};
 use super::{NEW, OLD};
 use crate::diagnostics::listed;
+use crate::model::Truth;
 use crate::schema::Action;
 use crate::syntax::cursor::Cursor;
 use indexmap::IndexMap;
@@ -24,7 +25,7 @@ use json_diff::sort::Gather;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-pub type OutputChanges = IndexMap<String, Chance>;
+pub type OutputChanges = IndexMap<String, Truth>;
 
 pub struct StackUpdate<'s> {
     location: Location,
@@ -76,7 +77,7 @@ impl<'s> StackUpdate<'s> {
     }
 
     /// Whether a symbol resolves to another value after the update.
-    pub fn symbol_change(&self, symbol: Symbol) -> Chance {
+    pub fn symbol_change(&self, symbol: Symbol) -> Truth {
         let external = match symbol {
             Symbol::Parameter(name) => return self.parameter_change(name),
             Symbol::Reference(target) => {
@@ -88,15 +89,15 @@ impl<'s> StackUpdate<'s> {
             Symbol::StackOutput(calls, is_same) => {
                 External::StackOutput { calls: calls.map(Expr::clone), is_same }
             }
-            Symbol::MangledText if !self.deployed.is_ascii() => return Chance::Yes,
+            Symbol::MangledText if !self.deployed.is_ascii() => return Truth::Yes,
             Symbol::MangledText => External::MangledText { is_response: self.deployed.is_response },
         };
         self.resolver.change(external, &self.location)
     }
 
-    fn parameter_change(&self, name: &str) -> Chance {
+    fn parameter_change(&self, name: &str) -> Truth {
         let change = self.parameters.changes.get(name).copied().unwrap_or_default();
-        if change != Chance::No {
+        if change != Truth::No {
             return change;
         }
 
@@ -105,7 +106,7 @@ impl<'s> StackUpdate<'s> {
             .into_iter()
             .flatten()
             .map(|name| self.symbol_change(Symbol::SsmParameter(name)))
-            .fold(change, Chance::max)
+            .fold(change, Truth::max)
     }
 
     /// The values that other stacks can read.
@@ -138,7 +139,7 @@ impl<'s> StackUpdate<'s> {
             let [before, after] = [before, after].map(|side| side.get(name));
             ["Value", "Condition"]
                 .iter()
-                .any(|field| differ.differs(before.get(field), after.get(field)) > Chance::No)
+                .any(|field| differ.differs(before.get(field), after.get(field)) > Truth::No)
         };
         before.fields().keys().filter(differs).cloned().collect()
     }
@@ -162,7 +163,7 @@ impl<'s> StackUpdate<'s> {
         changed
     }
 
-    fn output_change(&self, name: &str, field: &str) -> Chance {
+    fn output_change(&self, name: &str, field: &str) -> Truth {
         let [old, new] = self.outputs.each_ref().map(|side| side.get(name).get(field));
         Differ(&|symbol| self.symbol_change(symbol)).differs(old, new)
     }
@@ -181,11 +182,11 @@ impl<'s> StackUpdate<'s> {
         let changes = exported.map(|(name, _)| {
             let is_removed = new.get(name).get("Export").is_absent();
             let chances = ["Value", "Export"].map(|field| self.output_change(name, field));
-            let by_condition = self.output_change(name, "Condition").min(Chance::Maybe);
-            let chance = chances.into_iter().fold(by_condition, Chance::max).max(is_removed.into());
+            let by_condition = self.output_change(name, "Condition").min(Truth::Maybe);
+            let chance = chances.into_iter().fold(by_condition, Truth::max).max(is_removed.into());
             ChangedExport { output: name.clone(), chance, is_removed }
         });
-        changes.filter(|export| export.chance > Chance::No).collect()
+        changes.filter(|export| export.chance > Truth::No).collect()
     }
 
     /// The imports of the resources that surely exist on one side.

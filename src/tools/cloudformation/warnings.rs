@@ -1,9 +1,9 @@
 //! Finds updates that are expected to fail, or that risk more than their actions show.
 
-use super::difference::Chance;
 use super::profile::TYPE_CHANGE;
 use super::transition::{REPLACE_POLICY, Retention, Transition, Transitions};
 use super::value::Expr;
+use crate::model::Truth;
 use crate::schema::Action;
 use json_diff::diagnostic::{Code, Problem};
 use std::collections::BTreeMap;
@@ -53,7 +53,7 @@ fn named_replacement(resource: &Transition) -> Option<Problem> {
 
     let (id, name) = (&resource.id, names.first()?);
     let (code, outcome) = match resource.chance {
-        Chance::Yes => (Code::DeploymentFails, "the update is expected to fail"),
+        Truth::Yes => (Code::DeploymentFails, "the update is expected to fail"),
         _ => (Code::DeploymentRisk, "the update fails if a replacement is required"),
     };
     let message =
@@ -69,7 +69,7 @@ fn rejected_update(resource: &Transition) -> Option<Problem> {
     let name =
         rejected.find(|name| resource.action == Action::Update && resource.changed.contains_key(*name))?;
     let (code, outcome) = match resource.changed.get(name) {
-        Some(Chance::Yes) => (Code::DeploymentFails, "the update is expected to fail"),
+        Some(Truth::Yes) => (Code::DeploymentFails, "the update is expected to fail"),
         _ => (Code::DeploymentRisk, "the update fails if the value changes"),
     };
     let message = format!("{outcome}: AWS rejects changes to `{name}` of `{}`", resource.id);
@@ -108,7 +108,7 @@ fn protection(resource: &Transition) -> Option<Problem> {
 }
 
 fn replacement_note(resource: &Transition) -> Option<Problem> {
-    if resource.chance != Chance::Maybe {
+    if resource.chance != Truth::Maybe {
         return None;
     }
 

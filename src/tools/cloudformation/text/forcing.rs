@@ -2,7 +2,8 @@
 //! create-only properties, so it prints a change to a nested one as an update.
 
 use super::tree::PropertyTree;
-use crate::tools::cloudformation::difference::{Chance, Differ};
+use crate::model::Truth;
+use crate::tools::cloudformation::difference::Differ;
 use crate::tools::cloudformation::predict::replacement;
 use crate::tools::cloudformation::schemas::TypeSchema;
 use crate::tools::cloudformation::transition::{Definition, Transition};
@@ -14,7 +15,7 @@ pub fn forcing_paths(
     resource: &Transition,
     tree: &PropertyTree,
     schema: Option<TypeSchema>,
-) -> Vec<(String, Chance)> {
+) -> Vec<(String, Truth)> {
     let (Some(old), Some(new)) = (resource.old.as_deref(), resource.new.as_deref()) else {
         return Vec::new();
     };
@@ -27,7 +28,7 @@ pub fn forcing_paths(
     let (_, mut paths) = replacement(schema, new.behavior(), &old.properties, &judged, Differ::STATIC);
     for (name, key) in new.behavior().immutable_items() {
         if *judged.get(name) == Expr::Unknown && may_edit_item([old, new], name, key) {
-            paths.push((name.to_owned(), Chance::Maybe));
+            paths.push((name.to_owned(), Truth::Maybe));
         }
     }
     paths
@@ -59,7 +60,7 @@ fn may_edit_item(sides: [&Definition; 2], name: &str, key: &str) -> bool {
                 items.iter().filter(|item| item.get(key).is_absent()).cloned().collect()
             };
             without_key(&old) != without_key(&new)
-                || Differ::STATIC.edits_item(&Expr::List(old), &Expr::List(new), key) > Chance::No
+                || Differ::STATIC.edits_item(&Expr::List(old), &Expr::List(new), key) > Truth::No
         }
         _ => true,
     }

@@ -1,7 +1,7 @@
 //! The kinds of lines in the output of `cdk diff`.
 
+use crate::model::Truth;
 use crate::schema::Action;
-use crate::tools::cloudformation::difference::Chance;
 use crate::tools::common::log::Prefix;
 
 const CLOSING: &str = "Number of stacks with differences: ";
@@ -140,7 +140,7 @@ pub struct DiffHeader<'t> {
     pub path: &'t str,
     pub id: &'t str,
     pub action: Action,
-    pub chance: Chance,
+    pub chance: Truth,
     /// The target in `(OR move to Stack.Id via refactoring)`.
     pub move_to: Option<&'t str>,
 }
@@ -152,7 +152,7 @@ impl<'t> DiffHeader<'t> {
         path: "",
         id: "(unknown resource)",
         action: Action::Update,
-        chance: Chance::Yes,
+        chance: Truth::Yes,
         move_to: None,
     };
 
@@ -173,7 +173,7 @@ impl<'t> DiffHeader<'t> {
             .find_map(|(impact, action)| Some((rest.strip_suffix(impact)?, impact, *action)))?;
 
         let (path, id) = names.rsplit_once(' ').unwrap_or(("", names));
-        let chance = if impact.starts_with(" may") { Chance::Maybe } else { Chance::Yes };
+        let chance = if impact.starts_with(" may") { Truth::Maybe } else { Truth::Yes };
         let move_to = entry
             .split_once(" (OR move to ")
             .and_then(|(_, rest)| rest.trim_end().strip_suffix(" via refactoring)"));
@@ -201,13 +201,13 @@ impl<'t> Branch<'t> {
     }
 
     /// Splits `[~] Name (requires replacement)` into the mark, the name and the chance that it forces replacement.
-    pub fn property(self) -> Option<(char, &'t str, Chance)> {
+    pub fn property(self) -> Option<(char, &'t str, Truth)> {
         let (mark, text) = marked(self.text.trim_end())?;
         let (name, chance) =
-            [(" (requires replacement)", Chance::Yes), (" (may cause replacement)", Chance::Maybe)]
+            [(" (requires replacement)", Truth::Yes), (" (may cause replacement)", Truth::Maybe)]
                 .into_iter()
                 .find_map(|(suffix, chance)| Some((text.strip_suffix(suffix)?, chance)))
-                .unwrap_or((text, Chance::No));
+                .unwrap_or((text, Truth::No));
         (!name.is_empty() && !name.starts_with('.') && !name.contains(' ')).then_some((mark, name, chance))
     }
 

@@ -14,9 +14,9 @@ mod values;
 pub use line::{has_change, is_about_drift, line_prefix};
 pub use values::with_calls;
 
-use super::difference::Chance;
 use super::facts::TypeBehavior;
 use super::profile::PROFILE;
+use crate::model::Truth;
 use crate::schema::{Action, Confidence};
 use crate::tools::common::failure::FailureDetector;
 use crate::tools::common::log::{LogLine, LogStream};
@@ -45,7 +45,7 @@ pub fn detect(streams: &[LogStream]) -> Confidence {
 }
 
 fn is_forcing(line: &LogLine) -> bool {
-    Branch::parse(&line.text).and_then(Branch::property).is_some_and(|(.., chance)| chance > Chance::No)
+    Branch::parse(&line.text).and_then(Branch::property).is_some_and(|(.., chance)| chance > Truth::No)
 }
 
 /// Adds the stacks in `cdk diff` output to the plan.

@@ -5,9 +5,10 @@ use super::forcing::{forcing_paths, is_attribute};
 use super::line::DiffHeader;
 use super::tree::{PropertyTree, link_unknowns};
 use super::values;
+use crate::model::Truth;
 use crate::providers::routine::RoutineType;
 use crate::schema::{Action, FactLookup};
-use crate::tools::cloudformation::difference::{Chance, Differ, Symbol};
+use crate::tools::cloudformation::difference::{Differ, Symbol};
 use crate::tools::cloudformation::emit::StackEmitter;
 use crate::tools::cloudformation::facts::is_corrected_to_mutable;
 use crate::tools::cloudformation::parameters::StackParameters;
@@ -75,7 +76,7 @@ impl<'t> PrintedStack<'t> {
             Symbol::Reference(target) => transitions
                 .get(split_reference(target).0)
                 .filter(|target| matches!(target.action, Action::Replace | Action::Create))
-                .map_or(Chance::No, |target| target.chance),
+                .map_or(Truth::No, |target| target.chance),
             _ => Differ::STATIC.0(symbol),
         };
         let parameters = &StackParameters::default();
@@ -176,16 +177,16 @@ fn read_causes(resource: &mut Transition, tree: &PropertyTree, facts: Option<&Fa
     let behavior = resource.latest().behavior();
     let mut has_correction = false;
     for (name, stated) in &tree.changed {
-        resource.changed.insert((*name).to_owned(), Chance::Yes);
+        resource.changed.insert((*name).to_owned(), Truth::Yes);
         // "Requires replacement" can be the answer of a change set, so it is never corrected.
-        if *stated == Chance::Maybe && is_corrected_to_mutable(&r#type, name) {
+        if *stated == Truth::Maybe && is_corrected_to_mutable(&r#type, name) {
             has_correction = true;
             continue;
         }
 
         let handler_may_replace = is_custom && !is_attribute(name) && !behavior.updates_in_place(name);
-        let chance = (*stated).max(if handler_may_replace { Chance::Maybe } else { Chance::No });
-        if chance > Chance::No {
+        let chance = (*stated).max(if handler_may_replace { Truth::Maybe } else { Truth::No });
+        if chance > Truth::No {
             resource.forced_by.push(((*name).to_owned(), chance));
         }
     }
@@ -202,8 +203,8 @@ fn read_causes(resource: &mut Transition, tree: &PropertyTree, facts: Option<&Fa
         resource.chance =
             if resource.action == Action::Replace { resource.chance.max(chance) } else { chance };
         resource.action = Action::Replace;
-    } else if has_correction && tree.damage.is_none() && resource.chance == Chance::Maybe {
-        (resource.action, resource.chance) = (Action::Update, Chance::Yes);
+    } else if has_correction && tree.damage.is_none() && resource.chance == Truth::Maybe {
+        (resource.action, resource.chance) = (Action::Update, Truth::Yes);
     }
     if resource.action == Action::Replace {
         resource.retention = resource.worst_retention(REPLACE_POLICY);

@@ -14,10 +14,9 @@
 
 use super::line::{Branch, DiffHeader, content, marked};
 use super::values::{self, REPLACED, is_function};
-use crate::model::{HIDDEN, ResourceChange};
+use crate::model::{HIDDEN, ResourceChange, Truth};
 use crate::schema::{Action, Event};
 use crate::tools::cloudformation::change_set::{UNKNOWN, with_unknowns};
-use crate::tools::cloudformation::difference::Chance;
 use crate::tools::cloudformation::value::{Expr, Fields};
 use crate::tools::common::hidden_members::without_marker;
 use crate::tools::common::literal::is_redacted;
@@ -36,7 +35,7 @@ type Sides = [Expr; 2];
 #[derive(Default)]
 pub struct PropertyTree<'t> {
     /// The changed properties and attributes, and whether each forces replacement.
-    pub changed: Vec<(&'t str, Chance)>,
+    pub changed: Vec<(&'t str, Truth)>,
     pub sides: [Fields; 2],
     /// Paths that change without a visible difference.
     pub hidden: Vec<Path>,
@@ -145,7 +144,7 @@ impl<'t> TreeParser<'t> {
         self.tree.partial.push(self.path());
     }
 
-    fn property(&mut self, branch: Branch, (mark, name, chance): (char, &'t str, Chance)) {
+    fn property(&mut self, branch: Branch, (mark, name, chance): (char, &'t str, Truth)) {
         self.keys = vec![name];
         self.is_padded = branch.text.ends_with([' ', '\t']);
         // Such a fragment does not show how keys nest.
