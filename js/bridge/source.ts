@@ -20,6 +20,7 @@ export interface FieldSource {
   analysis?: AnalysisRow | undefined;
   mainFindings?: Finding[] | undefined;
   advice?: Advice[] | undefined;
+  primaryAdvice?: Advice[] | undefined;
   format: Format;
   stack?: Stack | undefined;
   /** The options, for a pair of documents. */
@@ -56,6 +57,13 @@ export function adviceOf(resource: Resource): Advice[] {
   return source.advice;
 }
 
+/** Like {@link adviceOf}, but does not copy the further options out of the module. An ordinary update has nothing else. */
+export function primaryAdviceOf(resource: Resource): Advice[] {
+  const source = sourceOf(resource);
+  source.primaryAdvice ??= source.handle.use((held) => held.primaryFixes(source.id)) as Advice[];
+  return source.primaryAdvice;
+}
+
 /** Returns a resource's findings, perhaps without those that are consequences of another change. */
 export function mainFindings(resource: Resource): Finding[] {
   const source = isLive(resource) ? sourceOf(resource) : undefined;
@@ -73,6 +81,7 @@ export function releaseFields(resource: Resource): void {
   source.analysis = undefined;
   source.mainFindings = undefined;
   source.advice = undefined;
+  source.primaryAdvice = undefined;
   source.handle.use((held) => held.release(source.id));
 }
 

@@ -1,7 +1,7 @@
 //! The changed attributes that a rule looks at, and the part of them that it advises on.
 
 use super::ignore_paths::{ignored_property, is_addressable};
-use super::situation::{Advice, Situation};
+use super::situation::{Advice, Edit, Situation};
 use super::subject::{MAX_PROPERTIES, Subject};
 use crate::diff::decide::{SiteContext, SiteDecision};
 use crate::model::{ATTRIBUTES, ResourceChange, Section, Truth, UNNAMED, WrittenResource};
@@ -12,6 +12,7 @@ use crate::schema::{ChangedBy, FixedProperty, ReallyChanges};
 use crate::secrets::Masking;
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
+use std::cell::OnceCell;
 use std::ops::Deref;
 use std::rc::Rc;
 
@@ -26,6 +27,10 @@ pub struct ChangedAttributes<'p> {
     pub has_too_many: bool,
     /// The paths of the attributes that need a review.
     guarded: Vec<&'p Path>,
+    /// See [`editable`], which most rules start from.
+    editable: Vec<&'p CausalAttribute>,
+    /// The edit that restores all editable attributes. Both a rule and the review's undo may need it.
+    pub full_restoration: OnceCell<Edit>,
 }
 
 impl<'p> Deref for ChangedAttributes<'p> {
@@ -41,17 +46,36 @@ impl<'p> ChangedAttributes<'p> {
         let reviewed = subject.reviewed()?;
         let attributes = own_attributes(subject.plan, subject.index, &reviewed);
         let has_too_many = attributes.len() > MAX_PROPERTIES;
-        let changed = ChangedAttributes { subject, reviewed, attributes, has_too_many, guarded: Vec::new() };
-        let guarded = changed.attributes.iter().copied().filter(|attribute| changed.is_guarded(attribute));
-        Some(ChangedAttributes { guarded: guarded.map(CausalAttribute::path).collect(), ..changed })
+        let mut changed = ChangedAttributes {
+            subject,
+            reviewed,
+            attributes,
+            has_too_many,
+            guarded: Vec::new(),
+            editable: Vec::new(),
+            full_restoration: OnceCell::new(),
+        };
+
+        let guarded = changed.matching(&|attribute| changed.is_guarded(attribute));
+        changed.guarded = guarded.into_iter().map(CausalAttribute::path).collect();
+        changed.editable = changed.matching(&|attribute| changed.is_editable(attribute));
+        Some(changed)
     }
 
     /// `None` if no attribute is selected.
     pub fn select(&self, is_selected: &dyn Fn(&CausalAttribute) -> bool) -> Option<Selection<'_>> {
-        let attributes: Vec<_> =
-            self.attributes.iter().copied().filter(|attribute| is_selected(attribute)).collect();
-        let lead = attributes.iter().find(|attribute| !attribute.is_spurious()).or(attributes.first())?;
-        Some(Selection { changed: self, lead, attributes })
+        Selection::new(self, self.matching(is_selected))
+    }
+
+    fn matching(&self, test: &dyn Fn(&CausalAttribute) -> bool) -> Vec<&'p CausalAttribute> {
+        self.attributes.iter().copied().filter(|attribute| test(attribute)).collect()
+    }
+
+    fn is_editable(&self, attribute: &CausalAttribute) -> bool {
+        !self.needs_provider(attribute)
+            && attribute.diagnosis != Diagnosis::NotReadBack
+            && !self.is_read_only(attribute)
+            && self.can_restore(attribute)
     }
 
     pub fn is_read_only(&self, attribute: &CausalAttribute) -> bool {
@@ -227,6 +251,21 @@ pub struct Selection<'a> {
 }
 
 impl<'a> Selection<'a> {
+    fn new(
+        changed: &'a ChangedAttributes<'a>,
+        attributes: Vec<&'a CausalAttribute>,
+    ) -> Option<Selection<'a>> {
+        let lead = attributes.iter().find(|attribute| !attribute.is_spurious()).or(attributes.first())?;
+        Some(Selection { changed, attributes, lead })
+    }
+
+    /// Whether these are exactly the [`editable`] attributes.
+    pub fn is_all_editable(&self) -> bool {
+        let editable = &self.changed.editable;
+        self.attributes.len() == editable.len()
+            && self.attributes.iter().zip(editable).all(|(own, other)| std::ptr::eq(*own, *other))
+    }
+
     /// Keeps the attributes that pass a test. `None` if there are none.
     pub fn narrowed(&self, is_kept: &dyn Fn(&CausalAttribute) -> bool) -> Option<Selection<'a>> {
         let is_selected =
@@ -422,10 +461,5 @@ pub fn push_new<T: PartialEq>(list: &mut Vec<T>, item: T) {
 
 /// The differences that a value in the configuration can remove.
 pub fn editable<'a>(changed: &'a ChangedAttributes) -> Option<Selection<'a>> {
-    changed.select(&|attribute| {
-        !changed.needs_provider(attribute)
-            && attribute.diagnosis != Diagnosis::NotReadBack
-            && !changed.is_read_only(attribute)
-            && changed.can_restore(attribute)
-    })
+    Selection::new(changed, changed.editable.clone())
 }

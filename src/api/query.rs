@@ -285,6 +285,13 @@ impl Comparison {
         })
     }
 
+    /// Returns the fixes that are part of the answer, without the further options.
+    pub fn primary_fixes(&self, resource: u32) -> Vec<Advice> {
+        let mut fixes = self.fixes(resource);
+        fixes.retain(|advice| advice.primary);
+        fixes
+    }
+
     /// Returns whether a change destroys an object or loses data, with details for known types; `None` if it has no impact.
     pub fn impact(&self, resource: u32) -> Option<(Impact, Option<Stake>)> {
         self.read_plan(resource, assess)

@@ -264,6 +264,12 @@ impl ComparisonHandle {
         to_js(&self.0.fixes(resource))
     }
 
+    /// See [`api::Comparison::primary_fixes`].
+    #[wasm_bindgen(js_name = primaryFixes)]
+    pub fn primary_fixes(&self, resource: u32) -> Answer {
+        to_js(&self.0.primary_fixes(resource))
+    }
+
     /// Returns the named attributes of a resource's prior state, each as JSON.
     #[expect(clippy::needless_pass_by_value, reason = "the boundary passes owned values")]
     pub fn settings(&self, resource: u32, names: Vec<String>) -> Answer {

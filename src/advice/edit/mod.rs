@@ -25,6 +25,13 @@ const MAX_FORCING_VALUES: usize = 3;
 
 /// Builds the edit that sets the selected attributes back to their current values.
 pub fn restore(selected: &Selection) -> Edit {
+    if selected.is_all_editable() {
+        return selected.changed.full_restoration.get_or_init(|| build_edit(selected)).clone();
+    }
+    build_edit(selected)
+}
+
+fn build_edit(selected: &Selection) -> Edit {
     let changed = selected.changed;
     let restoration = Restoration { selected, is_undo: !selected.are_spurious() };
     let paths = restoration.paths();

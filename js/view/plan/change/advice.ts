@@ -1,6 +1,6 @@
 // Lays out the advice that the core marks as primary. Most changes are intended, so only recommended fixes come with code by default.
 
-import { adviceOf, isLive } from "../../../bridge/source.js";
+import { isLive, primaryAdviceOf } from "../../../bridge/source.js";
 import { introductionOf } from "../../../compat/fixes.js";
 import { happensTo, hasEvent, isPast } from "../../../model/actions.js";
 import type { Fix, Snippet } from "../../../model/fix.js";
@@ -146,7 +146,7 @@ function defaultFixes({ roots: [root], dependents }: AdvisedGroup, { isQuestion 
   };
 
   // Wording a fix costs far more than choosing it, and most changes of a large plan show none.
-  if (!isQuestion && !isRisky && isLive(root) && !adviceOf(root).some(isShown)) return [];
+  if (!isQuestion && !isRisky && isLive(root) && !primaryAdviceOf(root).some(isShown)) return [];
 
   return (isQuestion ? root.fixes : root.fixes.flatMap(forReview)).filter(isShown);
 }
