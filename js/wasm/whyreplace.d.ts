@@ -92,6 +92,10 @@ export class ComparisonHandle {
      */
     pairReport(): any;
     /**
+     * See [`api::Comparison::primary_fixes`].
+     */
+    primaryFixes(resource: number): any;
+    /**
      * See [`api::Comparison::real_addresses`].
      */
     realAddresses(resource: number): any;
@@ -259,6 +263,7 @@ export interface InitOutput {
     readonly comparisonhandle_mainFindings: (a: number, b: number) => [number, number, number];
     readonly comparisonhandle_new: (a: number, b: number, c: number, d: number, e: number, f: number, g: number, h: number, i: number) => number;
     readonly comparisonhandle_pairReport: (a: number) => [number, number, number];
+    readonly comparisonhandle_primaryFixes: (a: number, b: number) => [number, number, number];
     readonly comparisonhandle_realAddresses: (a: number, b: number) => [number, number, number];
     readonly comparisonhandle_redacted: (a: number, b: number, c: number) => [number, number];
     readonly comparisonhandle_release: (a: number, b: number) => void;

@@ -255,7 +255,7 @@ impl<'a> Selection<'a> {
         changed: &'a ChangedAttributes<'a>,
         attributes: Vec<&'a CausalAttribute>,
     ) -> Option<Selection<'a>> {
-        let lead = attributes.iter().find(|attribute| !attribute.is_spurious()).or(attributes.first())?;
+        let lead = *attributes.iter().find(|attribute| !attribute.is_spurious()).or(attributes.first())?;
         Some(Selection { changed, attributes, lead })
     }
 
