@@ -99,6 +99,19 @@ describe("a security setting", () => {
   });
 
   test.each([
+    ["aws_sns_topic", "kms_master_key_id", "keep"],
+    ["aws_appflow_flow", "kms_arn", "keep"],
+    ["azurerm_cosmosdb_account", "key_vault_key_id", "review"],
+    ["azurerm_data_factory", "customer_managed_key_id", "review"],
+    ["azurerm_databricks_workspace", "managed_disk_cmk_key_vault_key_id", "review"],
+    ["google_discovery_engine_cmek_config", "cmek_config_id", "review"],
+  ])("is never ignored if %s drops its %s", (type, name, expected) => {
+    const plan = update(type, { [name]: "key-1" }, { [name]: null });
+    expect(fixesOf(plan).map(({ kind }) => kind)).toEqual([expected]);
+    expect(toText(plan, { verbose: true })).not.toContain("ignore_changes");
+  });
+
+  test.each([
     [
       "encryption that is turned on",
       () => database({ storage_encrypted: false }, { storage_encrypted: true }),
