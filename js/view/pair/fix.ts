@@ -13,6 +13,8 @@ import type { PairFixSection, RichText, Truncated, VerdictOptions } from "../typ
 /** The longest value that the fix quotes. */
 const MAX_VALUE_LENGTH = 60;
 
+const STILL_REPLACED: RichText = ["That alone does not avoid the replacement."];
+
 export const keyText = (path: string): RichText => (path === "" ? ["the document"] : code(path));
 
 /** Names each key by itself, so that the names agree with a count of them. */
@@ -41,7 +43,7 @@ export function fixSections(
   // Without a known tool, the comparison is the user's own.
   const noise = tool === null ? normalizableEdits(fix, normalized) : [];
   const suggested = tool === null ? supportedSuggestions(differences) : [];
-  const normalizing = normalizeSection([...noise, ...suggested]);
+  const normalizing = normalizeSection([...noise, ...suggested], normalized);
   if (fix === null) return normalizing;
 
   const { traps = [], loses } = fix;
@@ -78,15 +80,20 @@ function normalizableEdits(fix: PairFix | null, normalized: Prediction): PairEdi
   return fix?.edits.filter(({ when, path }) => when === "recommended" && !stillDiffering.has(path)) ?? [];
 }
 
-/** Names each key once, and not the keys inside it. */
-function normalizeSection(keys: readonly { path: string }[]): PairFixSection[] {
+/** Names each key once, and not the keys inside it. An edited key needs its conversion too, but still differs. */
+function normalizeSection(keys: readonly { path: string }[], normalized: Prediction): PairFixSection[] {
   const patterns = new Set(keys.map(({ path }) => withWildcards(path)));
   const hasOuter = (pattern: string) =>
     segmentsOf(pattern).some((_, index) => index > 0 && patterns.has(firstSegments(pattern, index)));
   const outermost = [...patterns].filter((pattern) => !hasOuter(pattern));
 
   if (outermost.length === 0) return [];
-  return [plainSection("Fix", rich`Normalize ${keysText(outermost)} on both sides in the provider.`)];
+
+  const sentences = [rich`Normalize ${keysText(outermost)} on both sides in the provider.`];
+  const stillForces =
+    normalized.verdict === "replace" && normalized.paths.some((path) => patterns.has(withWildcards(path)));
+  if (stillForces) sentences.push(STILL_REPLACED);
+  return [plainSection("Fix", joinRich(sentences))];
 }
 
 /**
@@ -112,8 +119,7 @@ function editSections(
 
     const sentences = [conversion ?? rich`${action} ${pluralize(group.length, "key")} in New.`];
     if (index === groups.length - 1 && remaining.length > 0) sentences.push(remainderText(remaining));
-    if (when === "if-unintended" && unavoidable.length > 0)
-      sentences.push(rich`That alone does not avoid the replacement.`);
+    if (when === "if-unintended" && unavoidable.length > 0) sentences.push(STILL_REPLACED);
 
     return {
       label: isRecommended ? "Fix" : "If unintended",
