@@ -97,15 +97,20 @@ pub fn is_asset_name(json: &str) -> bool {
 
 /// Whether an old `""` stands for an argument that was not set. State records it that way, but providers may reject it as input.
 pub fn was_omitted(change: &ResourceChange, reviewed: &ReviewedResource, path: &Path) -> bool {
+    let old = &reviewed.documents.old;
+    let was_empty = path.find(old).is_some_and(|node| old.raw(node) == "\"\"");
+    if !change.tool.plans_state || !was_empty {
+        return false;
+    }
+
     let needs_value = reviewed
         .type_facts
         .as_ref()
         .is_some_and(|facts| facts.is_required(path) || facts.has_nonempty_default(path));
-    change.tool.plans_state
-        && !needs_value
+    !needs_value
         && !ATTRIBUTES.is_local(&change.r#type)
         && reviewed.documents.new_side().is_zero(path) == Truth::No
-        && reviewed.recorded(path).is_some_and(|json| json == "\"\"")
+        && reviewed.recorded(path).is_some()
 }
 
 /// Whether a value is an edited document, or a collection in which some values stay. A diff omits those parts, and they may be secret.

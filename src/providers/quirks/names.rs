@@ -89,6 +89,11 @@ fn matches_path(pattern: &[String], names: &[String], allow_prefix: bool) -> boo
 }
 
 pub fn matches_glob(pattern: &str, name: &str) -> bool {
+    // This rules out most patterns before any search is set up.
+    if !pattern.starts_with('*') && pattern.bytes().next() != name.bytes().next() {
+        return false;
+    }
+
     let Some((prefix, rest)) = pattern.split_once('*') else { return pattern == name };
     let (middle, suffix) = rest.rsplit_once('*').unwrap_or(("", rest));
     let inner = name.strip_prefix(prefix).and_then(|name| name.strip_suffix(suffix));
