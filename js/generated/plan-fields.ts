@@ -3,10 +3,10 @@
 import type { PlanFields } from "./types.js";
 
 /** The fields that the core returns in one row, in order. */
-export const FIELDS_TOGETHER = ["because", "parents", "avoidedByMoves", "securityChanges", "counterpart", "followsLatestValue", "isComponent", "isDefaultProvider"] as const;
+export const FIELDS_TOGETHER = ["because", "parents", "avoidedByMoves", "securityChanges", "counterpart", "followsLatestValue", "isComponent"] as const;
 
 /** The fields that the core returns one at a time, by position. */
-export const SEPARATE_FIELDS = ["objectName", "values", "successor", "successorRows", "accessHolders", "statementChanges", "conversation"] as const;
+export const SEPARATE_FIELDS = ["isDefaultProvider", "objectName", "values", "successor", "successorRows", "accessHolders", "statementChanges", "conversation"] as const;
 
 /** Assigns the values that a resource has if there is nothing to report. */
 export function withDefaultFields<Target extends object>(target: Target): Target & PlanFields {

@@ -61,7 +61,8 @@ macro_rules! plan_fields {
 
 // `field(accessor): Type = producer;`
 plan_fields! {
-    // Reports read these for every change, so they cross to JavaScript in one call.
+    // Reports read these for every change, so they cross to JavaScript in one call. That call analyzes the resource, so the
+    // totals, which the page shows before any analysis, must read none of them.
     together {
         /// The causes of the action, most significant first.
         because(because): Vec<Because> = ReviewedPlan::because;
@@ -77,11 +78,11 @@ plan_fields! {
         follows_latest_value(follows_latest_value): bool = ReviewedPlan::follows_latest_value;
         /// Whether a changed resource only groups others, as a Pulumi component or stack does. It has no cloud object.
         is_component(is_component): bool = |plan, id| plan.change(id).is_some_and(|change| change.is_component);
+    }
+    separate {
         /// Whether a changed resource is a provider that Pulumi has created itself. Totals leave it out, as Pulumi's do.
         is_default_provider(is_default_provider): bool =
             |plan, id| plan.change(id).is_some_and(|change| (change.tool.is_default_provider)(&change.address));
-    }
-    separate {
         /// The object's name attribute, such as a database's identifier. Null if it has none, is masked or does not change.
         object_name(object_name): Option<String> = ReviewedPlan::object_name;
         /// For a create, a delete or the read of a policy document, the attributes that are not null. Empty for other actions, and if the input omits them.

@@ -6,7 +6,7 @@ import type { PlainPlan, Resource } from "#package/model/report.js";
 import type { DriftSelection } from "#package/view/plan/outline/drift.js";
 import { resourceHeading } from "#package/view/plan/resource/labels.js";
 import { looksAvoidable } from "#package/view/plan/summary/summary.js";
-import { actionTotals } from "#package/view/plan/summary/totals.js";
+import { totalKindsOf } from "#package/view/plan/summary/totals.js";
 import type { Filter } from "./document-types.js";
 
 export function filtersByResource(
@@ -29,7 +29,7 @@ export function filtersByResource(
 }
 
 function filtersOf(resource: Resource, isAvoidable: boolean): Filter[] {
-  const kinds = actionTotals([resource]).map(({ kind }) => kind);
+  const kinds = totalKindsOf(resource);
   if (kinds.length === 0) return [happensTo(resource).action];
 
   const filters: Filter[] = ["changes", ...kinds];

@@ -35,6 +35,12 @@ function countKinds(resources: readonly Resource[]): { definite: KindCounts; pos
   return { definite, possible };
 }
 
+/** The totals that a resource counts toward. */
+export function totalKindsOf(resource: Resource): ActionTotal["kind"][] {
+  const { definite, possible } = countKinds([resource]);
+  return [...definite.keys(), ...possible.keys()];
+}
+
 /** Whether every change has already happened, apart from those that a failed update may have left undone. */
 export const arePast = (resources: readonly Resource[]): boolean =>
   resources.some(isPast) &&
