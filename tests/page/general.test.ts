@@ -717,7 +717,8 @@ test("printing shows the verdict and every row, but no controls", async () => {
     shown.page.locator(selector).evaluateAll((all) => all.filter((each) => each.checkVisibility()).length);
   expect(await seen(".verdict h2")).toBe(1);
   expect(await seen("tbody.row")).toBe(60);
-  expect(await seen(".editor, .bar button, .more-rows")).toBe(0);
+  expect(await seen("h1")).toBe(1);
+  expect(await seen(".editor, .bar button, .more-rows, footer.links button")).toBe(0);
   await shown.after(() => shown.example("type-mismatch"));
   expect(await seen(".remedy")).toBe(1);
   expect(await seen(".remedy button, td button.small")).toBe(0);
