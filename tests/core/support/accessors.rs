@@ -48,6 +48,7 @@ pub const ACCESSORS: [(&str, Accessor); 38] = [
     ("conversation", |comparison, id| format!("{:?}", comparison.conversation(id))),
     ("impact", |comparison, id| format!("{:?}", comparison.impact(id))),
     ("fixes", |comparison, id| format!("{:?}", comparison.fixes(id))),
+    ("primary_fixes", |comparison, id| format!("{:?}", comparison.primary_fixes(id))),
     ("settings", |comparison, id| {
         let names = ["password", "text", "blanks", "lines", "json", "tags.deep", "retyped", "marked"];
         format!("{:?}", comparison.settings(id, &names.map(str::to_owned)))
