@@ -57,7 +57,7 @@ export function adviceOf(resource: Resource): Advice[] {
   return source.advice;
 }
 
-/** Like {@link adviceOf}, but does not copy the further options out of the module. An ordinary update has nothing else. */
+/** Returns only the primary fixes. This is cheaper than {@link adviceOf}, because most updates have none to serialize. */
 export function primaryAdviceOf(resource: Resource): Advice[] {
   const source = sourceOf(resource);
   source.primaryAdvice ??= source.handle.use((held) => held.primaryFixes(source.id)) as Advice[];
