@@ -25,7 +25,7 @@ const TOPIC = {
   rules: { topic: { partitions: ["integer", "increase-only"], policy: ["case-insensitive", "immutable"] } },
 };
 const HEADLINE = "Spurious replacement";
-const CHANGED = "Update or replacement";
+const CHANGED = "1 changed value";
 const SPURIOUS = slotted(TOPIC, 'type="topic"');
 const REAL = slotted({ ...TOPIC, new: { partitions: 6, policy: "compact" } }, 'type="topic"');
 
@@ -92,7 +92,7 @@ describe("inputs", () => {
     [
       "the deprecated oldIs: guess",
       { old: '{"a": "1", "b": 2}', new: '{"a": 1}', oldIs: "guess" },
-      "1 type mismatch can cause a spurious update or replacement",
+      "1 type mismatch, 1 key only in Old",
     ],
     ["a plan", { plan: terraformPlan() }, TOTALS],
   ])("properties: %s", (_, set, title) =>

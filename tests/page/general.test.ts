@@ -35,10 +35,8 @@ describe("the topic", () => {
     expect(told.verdict.deleteBeforeReplace).toBe(deletesFirst);
     expect(await shown.page.locator(".stables").innerText()).toMatch(/bootstrap_url, created_at$/);
     if (edit === "retention left out") {
-      await shown.page.locator(".answer > summary", { hasText: "retention_ms" }).click();
-      expect(await shown.page.getByRole("checkbox", { name: /^retention_ms "604800000"/ }).isChecked()).toBe(
-        true,
-      );
+      const isComputed = shown.page.getByRole("checkbox", { name: /^Set by the service.*retention_ms/ });
+      expect(await isComputed.isChecked()).toBe(true);
       await shown.openOptions();
       const inputs = await shown.after(() => shown.page.locator("#oldIs").selectOption("inputs"));
       expect(inputs.verdict.action).toBe("update");
@@ -196,19 +194,18 @@ describe("a list in another order", () => {
     const side = (items: object[], z: number) => JSON.stringify({ env: items, z });
     await shown.compare(side(items, 1), side([...items].reverse(), 2));
     const paths = async () => (await shown.rows()).map((row) => row.split(" | ")[0]);
-    expect(await paths()).toEqual(["env", "z"]);
+    expect(await paths()).toEqual(["z", "env"]);
     await shown.row("env").locator("tr").first().focus();
     await tabTo("Show 100 of 520 positions in env");
     await shown.page.keyboard.press("Enter");
     await expect.poll(paths).toHaveLength(102);
-    expect((await paths()).slice(0, 3)).toEqual(["env", "env[0].name", "env[0].value"]);
-    expect((await paths()).at(-1)).toBe("z");
-    expect((await shown.verdictText())[1]).toMatch(/^env and z differ/);
+    expect((await paths()).slice(0, 4)).toEqual(["z", "env", "env[0].name", "env[0].value"]);
+    expect((await shown.verdictText())[1]).toMatch(/^z changes\. env differs in order/);
     await shown
       .row("env")
       .getByRole("button", { name: "Hide 100 of 520 positions in env", exact: true })
       .press("Enter");
-    await expect.poll(paths).toEqual(["env", "z"]);
+    await expect.poll(paths).toEqual(["z", "env"]);
   });
 
   test("nested rules are accepted with their document, and the remaining row keeps its place and focus", async () => {
@@ -615,7 +612,7 @@ test("without a mouse", async () => {
   await keyboard.type('{"name": "j"}');
   const typed = await shown.after(() => keyboard.press("ControlOrMeta+Enter"));
   expect(typed.verdict.replaces).toEqual(["name"]);
-  for (const region of ["Verdict", "Keys only in Old", "Differences", "Input"]) {
+  for (const region of ["Verdict", "Differences", "Input"]) {
     await keyboard.press("F6");
     expect(await focused()).toBe(region);
   }

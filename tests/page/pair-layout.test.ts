@@ -20,23 +20,55 @@ async function boxOf(selector: string) {
   return box;
 }
 
-test("Generate diff() is beside the verdict, with and without a fix", async () => {
-  for (const size of ["1", 2]) {
-    await compare({ size }, { size: 1 });
-    const buttons = page.getByRole("button", { name: "Generate diff()" });
-    expect([await buttons.count(), await page.locator(".verdict").locator(buttons).count()]).toEqual([1, 1]);
+test("Generate diff() is beside the verdict if there is a fix, or once the provider controls are open", async () => {
+  const buttons = page.locator(".verdict").getByRole("button", { name: "Generate diff()" });
+  await compare({ size: "1" }, { size: 1 });
+  expect(await buttons.count()).toBe(1);
+
+  await compare({ size: 2 }, { size: 1 });
+  expect([await buttons.count(), await page.locator(".mutability").count()]).toEqual([0, 0]);
+  await shown.markKeys();
+  expect([await buttons.count(), await page.locator(".mutability").count()]).toEqual([1, 1]);
+});
+
+test("the headline counts the differences, and real changes come first in their own color", async () => {
+  await compare({ id: 7, port: "80", size: 1 }, { port: 80, size: 2 });
+  expect(await shown.title()).toBe("1 changed value, 1 type mismatch, 1 key only in Old");
+  expect(await shown.attributes("tbody.row", "data-path")).toEqual(["size", "port"]);
+  await expect.poll(() => shown.marks("new")).toEqual(['calm: "port": 80,', 'change: "size": 2']);
+});
+
+test.each([1280, 900, 780])("at %i px, the button for provider controls covers no heading", async (width) => {
+  await page.setViewportSize({ width, height: 844 });
+  await compare({ name: LONG, size: 1 }, { name: "short", size: 2 });
+
+  const button = await boxOf("#mutability");
+  for (const heading of await page.locator("thead th:not(:has(#mutability)):visible").all()) {
+    const { x, y, width, height } = (await heading.boundingBox()) ?? button;
+    const overlap = [
+      Math.min(x + width, button.x + button.width) - Math.max(x, button.x),
+      Math.min(y + height, button.y + button.height) - Math.max(y, button.y),
+    ];
+    expect(Math.min(...overlap)).toBeLessThanOrEqual(1);
   }
+});
+
+test("a readonly element has no disabled control, and no advice to use one", async () => {
+  await compare({ id: 7, mode: "a", size: 1 }, { mode: "A", size: 2 });
+  await shown.set({ readonly: true });
+
+  await expect.poll(() => page.locator(".pair :is(:disabled, #mutability, .answers)").count()).toBe(0);
+  expect(await page.locator(".pair").innerText()).not.toMatch(/immutable|resource type/i);
 });
 
 test("open keys are gray in the editor", async () => {
   await compare({ id: 7, size: 1 }, { size: 2 });
-  await expect.poll(() => shown.marks("old")).toEqual(['ignored: "id": 7,', 'open: "size": 1']);
+  await expect.poll(() => shown.marks("old")).toEqual(['ignored: "id": 7,', 'change: "size": 1']);
 });
 
-test("the column of effects appears with the first definite effect, and is always read out", async () => {
+test("the column of effects appears with the first definite effect", async () => {
   await compare({ size: 1 }, { size: 2 });
-  expect((await boxOf("[data-label=Effect]")).width).toBe(0);
-  expect(await shown.row("size").ariaSnapshot()).toContain("Updates or replaces");
+  expect(await page.locator("[data-label=Effect]:visible").count()).toBe(0);
 
   await shown.after(() => shown.classify("size", "immutable"));
   expect((await boxOf("[data-label=Effect]")).width).toBeGreaterThan(100);
@@ -60,11 +92,7 @@ test("a long value spans its row, Old above New", async () => {
 test("on a phone, a long value squeezes no key", async () => {
   await page.setViewportSize({ width: 390, height: 844 });
   await compare({ name: LONG, createTime: LONG, enable: 1, size: 1 }, { name: LONG, size: 2 });
-  for (const key of [
-    ".unchanged th code",
-    "[data-open-key=createTime] .pattern",
-    "[data-open-key=enable] .pattern",
-  ])
+  for (const key of ["[data-open-key=createTime] th code", "[data-open-key=enable] th code"])
     expect((await boxOf(key)).height).toBeLessThan(24);
 });
 
@@ -75,8 +103,9 @@ test("the members of a shared wrapper are the top-level rows, and rules keep the
     { server: { ...server, title: "y", disks: [{ size: 2 }] }, wait: true },
   );
 
-  const names = await page.locator(".wrapper code, tbody th code, .question .pattern").allInnerTexts();
-  expect(names).toEqual(["id", "server", "title", "disks", "[*].size", "wait (outside server)", "zone"]);
+  await shown.markKeys();
+  const names = await page.locator(".wrapper code, tbody th code").allInnerTexts();
+  expect(names).toEqual(["server", "title", "disks", "[*].size", "wait (outside server)", "id", "zone"]);
 
   await shown.after(() => shown.mutability("server.zone").selectOption("immutable"));
   await shown.after(() => shown.mutability("server.disks[*].size").selectOption("increase-only"));

@@ -39,7 +39,7 @@ async function pastePair(old: string, now: string) {
 }
 
 describe("the core job", () => {
-  test("the topic example reaches a spurious replacement in three clicks", async () => {
+  test("the topic example reaches a spurious replacement with three answers", async () => {
     const context = await site.context();
     const first = await site.page(context);
     const { page } = first;
@@ -92,13 +92,14 @@ describe("the resource type", () => {
 
   test("an aws_db_instance pair reaches REPLACE by choosing its type", async () => {
     await shown.compare(...DATABASE);
-    expect(await outcomes()).toEqual(["Update or replacement"]);
+    expect(await outcomes()).toEqual(["1 changed value"]);
     await shown.after(() => field().fill("aws db_inst"));
     const option = shown.page.getByRole("option", { name: "aws_db_instance", exact: true });
     await option.waitFor();
     expect(await violations(shown)).toEqual([]);
     const { verdict } = await shown.after(() => option.click());
     expect([verdict.replaces, await outcomes()]).toEqual([["storage_encrypted"], ["Replacement"]]);
+    await shown.markKeys();
     expect(await texts(".mutability option:checked")).toEqual([expect.stringMatching(/^As in aws \d/)]);
     const overruled = await shown.after(() => shown.classify("storage_encrypted", "mutable"));
     expect([overruled.verdict.action, await rules()]).toEqual([
@@ -154,9 +155,8 @@ describe("the editors", () => {
     await shown.compare(...PAIR);
     await expect
       .poll(() => shown.marks("old"))
-      .toEqual(['open: "n": "6",', 'open: "size": 1,', 'open: "gone": [', "open: 1", "open: ]"]);
-    expect(await shown.marks("new")).toEqual(['open: "size": 2,', 'open: "n": 6']);
-    await shown.page.locator(".answer > summary").click();
+      .toEqual(['calm: "n": "6",', 'change: "size": 1,', 'change: "gone": [', "change: 1", "change: ]"]);
+    expect(await shown.marks("new")).toEqual(['change: "size": 2,', 'calm: "n": 6']);
     await shown.after(() => button("The service sets it").click());
     expect(await shown.marks("old", ".ignored")).toHaveLength(3);
   });
@@ -177,15 +177,15 @@ describe("the editors", () => {
 
   test("mark YAML", async () => {
     await shown.compare('a: 1\nport: "80" # web\n', "a: 1\nport: 80\n");
-    await expect.poll(() => shown.marks("old")).toEqual(['open: port: "80" # web']);
+    await expect.poll(() => shown.marks("old")).toEqual(['calm: port: "80" # web']);
   });
 
   test("link a row to its lines, and a line to its row", async () => {
     await shown.compare(...PAIR);
     await shown.row("size").locator("tr").first().focus();
-    await expect.poll(() => shown.marks("old", ".linked")).toEqual(['open: "size": 1,']);
+    await expect.poll(() => shown.marks("old", ".linked")).toEqual(['change: "size": 1,']);
     await shown.row("n").locator(".key").click();
-    await expect.poll(() => shown.marks("new", ".linked")).toEqual(['open: "n": 6']);
+    await expect.poll(() => shown.marks("new", ".linked")).toEqual(['calm: "n": 6']);
     expect(await shown.attributes("tbody.linked", "data-path")).toEqual(["n"]);
     await shown.page.keyboard.press("Alt+Enter");
     await expect.poll(focusedRow).toEqual(["n"]);
@@ -197,7 +197,7 @@ describe("the editors", () => {
     const side = (n: string) =>
       `{"id":9007199254740993,"f":1.50,"s":"a, {b}: \\"c\\"","e":{},"pad":"${"x".repeat(40)}","n":${n}}`;
     await shown.compare(side('"6"'), side("6"));
-    await expect.poll(() => shown.marks("old")).toEqual(['open: "n":"6"']);
+    await expect.poll(() => shown.marks("old")).toEqual(['calm: "n":"6"']);
     await shown.after(() => button("Format").first().click());
     expect((await shown.text("old")).split("\n").slice(0, 5)).toEqual([
       "{",
@@ -206,7 +206,7 @@ describe("the editors", () => {
       '  "s": "a, {b}: \\"c\\"",',
       '  "e": {},',
     ]);
-    expect(await shown.marks("old")).toEqual(['open: "n": "6"']);
+    expect(await shown.marks("old")).toEqual(['calm: "n": "6"']);
   });
 });
 
@@ -338,6 +338,7 @@ describe("a list row", () => {
 describe("the Mutability select", () => {
   test("switches between update and replace from the keyboard, and can be undone", async () => {
     await shown.compare('{"n": "6"}', '{"n": 6}');
+    await shown.markKeys();
     const state = async () => [
       (await shown.mutability("n").inputValue()) === "immutable",
       await shown.actions(),
@@ -409,9 +410,9 @@ describe("keys that only Old has", () => {
   const compare = (old: string, now: string, rules = "{}") => shown.compare(old, now, rules, null);
   const pressed = () => texts(".question [aria-pressed=true]");
 
-  const changeAnswer = () => shown.page.locator(".answer > summary").click();
   const listed = () => shown.attributes("[data-open-key]", "data-open-key");
-  const checkbox = (key: string) => shown.page.locator(`[data-open-key="${key}"] input`);
+  const checkbox = (key: string) =>
+    shown.page.locator(`[data-open-key="${key}"] [data-label=Mutability] input`);
 
   test("get one question, whose answer also covers nested keys", async () => {
     await compare('{"id": "x", "a": [{"b": 1, "c": {}}], "n": 1}', '{"a": [{"b": 1}], "n": 2}');
@@ -421,17 +422,15 @@ describe("keys that only Old has", () => {
     const { counts } = await shown.after(() => button("The service sets them").press("Enter"));
     expect(counts.real).toBe(1);
     expect(await rules()).toEqual({ "*": { id: "computed", "a[*].c": ["optional", "computed"] } });
-    await expect
-      .poll(() => texts(".question :focus"))
-      .toEqual([expect.stringMatching(/^The service sets id and .*Change$/s)]);
+    await expect.poll(() => texts(".question :focus")).toEqual(["The service sets them"]);
 
-    await shown.page.keyboard.press("Enter");
     expect((await shown.after(() => button("I removed them").click())).counts.real).toBe(3);
     await expect.poll(() => shown.attributes("tbody.row", "data-path")).toContain("a[0].c");
   });
 
   test("can be answered one by one, with the rest removed", async () => {
     await compare('{"id": "x", "note": "y", "n": 1}', '{"n": 1}');
+    await shown.markKeys();
     await shown.after(() => checkbox("id").press("Space"));
     await shown.after(() => button("I removed the rest").click());
 
@@ -442,9 +441,9 @@ describe("keys that only Old has", () => {
   test("are checked if Old is state, and get rules once one is unchecked", async () => {
     await compare('{"id": "x", "note": "y", "n": 1}', '{"n": 1}');
     await shown.after(() => shown.set({ oldIs: "state" }));
-    await changeAnswer();
     expect(await pressed()).toEqual(["The service sets them"]);
 
+    await shown.markKeys();
     await checkbox("note").click();
     await expect.poll(rules).toEqual({ "*": { id: "computed" } });
     await expect.poll(() => checkbox("note").isChecked()).toBe(false);
@@ -465,6 +464,7 @@ describe("keys that only Old has", () => {
       '{"n": 1, "plan": {"interval": "month", "meter": "none"}}',
       '{"n": 1, "plan": {"interval": "month"}}',
     );
+    await shown.markKeys();
     await shown.page.getByRole("button", { name: "1 key unchanged in plan" }).click();
     await shown.after(() => shown.mutability("plan.interval").selectOption("immutable"));
 
@@ -474,6 +474,7 @@ describe("keys that only Old has", () => {
 
   test("have a counterpart in New, which can be marked as never returned", async () => {
     await compare('{"n": 1}', '{"n": 1, "team": 7}');
+    await shown.markKeys();
     const marked = await shown.after(() => button("Never returned? team").click());
     const undone = await shown.after(() => button("Undo the rule for team").click());
     expect([marked.verdict.action, undone.verdict.action]).toEqual(["no-op", "update"]);
@@ -485,7 +486,6 @@ describe("keys that only Old has", () => {
       "{}",
     );
     expect((await shown.after(() => button("The service sets them").click())).verdict.action).toBe("no-op");
-    await changeAnswer();
     expect((await shown.after(() => button("I removed them").click())).counts.real).toBe(700);
   });
 });

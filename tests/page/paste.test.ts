@@ -323,7 +323,7 @@ test("one document fills both sides, whose inferred type can be dismissed", asyn
   expect(await shown.page.locator("#types li").allTextContents()).toEqual(["aws_lambda_function"]);
   await shown.page.locator("h1").click();
   await shown.page.getByRole("button", { name: "Dismiss" }).click();
-  await expect.poll(verdict).toBe("Update or replacement");
+  await expect.poll(verdict).toBe("1 changed value");
   await shown.page.keyboard.press("ControlOrMeta+z");
   await expect.poll(verdict).toBe("Likely replacement");
 });

@@ -13,8 +13,11 @@ beforeEach(() => site.page());
 const button = (name: string) => page.getByRole("button", { name, exact: true });
 const texts = async (selector: string) =>
   (await page.locator(selector).allInnerTexts()).map((text) => text.replace(/\s+/g, " ").trim());
-const compare = (old: Props, now: Props, rules = {}) =>
-  shown.compare(JSON.stringify(old), JSON.stringify(now), JSON.stringify({ "*": rules }), null);
+
+async function compare(old: Props, now: Props, rules = {}) {
+  await shown.compare(JSON.stringify(old), JSON.stringify(now), JSON.stringify({ "*": rules }), null);
+  await shown.markKeys();
+}
 
 const ACTION_OF_TONE = { calm: "same", change: "update", destroy: "replace" };
 

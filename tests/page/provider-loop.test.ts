@@ -33,8 +33,11 @@ async function pasteOver(side: "old" | "new", document: object) {
 async function pastePair(old: object, now: object) {
   await pasteOver("old", old);
   await pasteOver("new", now);
-  for (const key of Object.keys(now)) await shown.mutability(key).waitFor();
-  await expect.poll(() => page.locator(".mutability").count()).toBe(Object.keys(now).length);
+  const countControls = async () => {
+    await shown.markKeys();
+    return page.locator("select.mutability").count();
+  };
+  await expect.poll(countControls).toBe(Object.keys(now).length);
 }
 
 async function exported(kind: string) {
@@ -54,14 +57,15 @@ test("answers by keyboard alone give a complete diff()", { tags: "journey" }, as
     partitions: "I",
     retention_ms: "M",
   };
-  await shown.after(() => page.getByRole("checkbox", { name: /^bootstrap_url/ }).press("Space"));
+  await shown.after(() =>
+    page.getByRole("checkbox", { name: /^Set by the service.*bootstrap_url/ }).press("Space"),
+  );
   await shown.after(() => button("The service sets them").press("Enter"));
   for (const [key, letter] of Object.entries(typed)) {
     await shown.after(() => shown.mutability(key).press(letter));
     if (key === "partitions") await shown.after(() => page.keyboard.press("ArrowDown"));
   }
   await shown.after(() => page.getByRole("button", { name: "Treat as equal" }).press("Enter"));
-  await page.locator(".answer > summary").press("Enter");
   for (const summary of await page.locator(".key-details summary").all()) await summary.press("Enter");
   for (const name of ["Unique: name", "Stable: bootstrap_url", "Stable: created_at"])
     await shown.after(() => page.getByRole("checkbox", { name }).press("Space"));
@@ -163,6 +167,7 @@ test("an answer about one listener's port protects every listener", async () => 
   await pasteOver("old", edge("80", "443"));
   await pasteOver("new", edge(80, 443));
   await expect.poll(() => page.locator("tbody.nested").count()).toBe(2);
+  await shown.markKeys();
   expect(await page.locator("tbody.nested .mutability").count()).toBe(1);
 
   await shown.after(() => page.locator("tbody.nested .mutability").selectOption({ label: "Immutable" }));

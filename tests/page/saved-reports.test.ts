@@ -216,6 +216,7 @@ test("a report gives way to documents, and back", async () => {
     }),
   );
   expect(told.verdict.action).toBe("update");
+  await shown.markKeys();
   expect(await shown.page.locator(".row .mutability").count()).toBe(1);
   await set(pair());
   await shown.page.locator(".source.saved").waitFor();

@@ -104,7 +104,7 @@ describe("effects", () => {
   test("of a rule show in the verdict, without a toast", async () => {
     await compare({ a: "x", b: 1 }, { a: "X", b: 2 });
     await shown.after(() => page.getByRole("button", { name: "Treat as equal" }).click());
-    expect(await texts(".toast, .outcomes b")).toEqual(["Update or replace", "1 key still differs"]);
+    expect([await shown.title(), await texts(".toast")]).toEqual(["1 changed value, 1 equivalent value", []]);
   });
 });
 

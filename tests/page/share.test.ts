@@ -494,7 +494,7 @@ describe("links opened after loading", () => {
 
   test("open in the current page, each replacing the previous one", async () => {
     for (const [old, now, action] of [
-      ['{"a": 1}', '{"a": 2}', "Update or replacement"],
+      ['{"a": 1}', '{"a": 2}', "1 changed value"],
       ['{"a": 1}', '{"a": 1}', "The documents are identical"],
     ] as const) {
       await go(fragmentOf({ old, new: now }));
@@ -511,7 +511,7 @@ describe("links opened after loading", () => {
     for (const _ of ["once", "twice"]) {
       await shown.after(() => go(fragment));
       await shown.page.locator(".notice").waitFor();
-      await expect.poll(() => shown.title()).toBe("Update or replacement");
+      await expect.poll(() => shown.title()).toBe("1 changed value");
       expect(await shown.page.locator(".verdict").count()).toBe(1);
     }
   });

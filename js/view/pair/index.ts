@@ -117,7 +117,7 @@ function comparisonView(resource: Resource, report: PlainReport, options: ViewOp
   const spellings = spellingsOf(report).map((spelling) => spellingRow(spelling, options));
 
   return {
-    ...pairVerdict(resource, differences, "identical" in report && report.identical, { ...options, isLog }),
+    ...pairVerdict(resource, differences, report, { ...options, isLog }),
     attributes: { items: [...rows, ...spellings], omitted: all.length - shown.length },
     openKeys: openKeysView(resource, options),
     unlisted: unlistedText(resource, differences.length - listed.length, spellings.length),

@@ -323,7 +323,14 @@ export class Shown {
     return this.page.getByRole("combobox", { name: `Mutability: ${path}`, exact: true });
   }
 
-  classify(path: string, word: string) {
+  /** Opens the controls for a provider's author, unless the rules have opened them. */
+  async markKeys() {
+    const closed = this.page.locator("#mutability[aria-expanded=false]");
+    if ((await closed.count()) > 0) await closed.click();
+  }
+
+  async classify(path: string, word: string) {
+    await this.markKeys();
     return choose(this.row(path).locator(".mutability"), word);
   }
 

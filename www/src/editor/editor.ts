@@ -130,7 +130,14 @@ export class Editor implements TextField {
     const target = first ?? (view.hasFocus ? undefined : linked);
     if (target === undefined) return;
     this.#isNew = false;
-    // Unlike `scrollIntoView`, this leaves the page where it is.
+    this.#scrollTo(target);
+    // Until a line has been drawn, its position is an estimate.
+    requestAnimationFrame(() => requestAnimationFrame(() => this.#scrollTo(target)));
+  }
+
+  /** Unlike `scrollIntoView`, this leaves the page where it is. */
+  #scrollTo(target: Position): void {
+    const view = this.#view;
     const { top } = view.lineBlockAt(offsetOf(view.state.doc, target));
     view.scrollDOM.scrollTop = top - view.scrollDOM.clientHeight / 3;
   }

@@ -27,14 +27,16 @@ export const editButton = (
 export function ruleControls(rules: RuleEditor, row: Row): View {
   const { path, settledBy, suggestion } = row;
   const isEqualByRule = row.class === "spurious" && settledBy?.kind === "rule";
+  const choices = html`<div class="choices">
+    ${keywordSelect(rules, answerPath(row), "On change", ["cost", "scope"], row.forcesReplace)}
+    ${keywordSelect(rules, path, "Compare as", ["equality"], isEqualByRule)}
+    ${rules.context.analysis.result?.pair && flagCheckboxes(rules, answerPath(row))}
+  </div>`;
+
   return html`
     ${settledBy && showIf(settledBy.text !== row.reason, html`<p class="note">Resolved by ${code(settledBy.text)}</p>`)}
     ${suggestion && showIf(row.group === null, suggestionView(rules, suggestion))}
-    <div class="choices">
-      ${keywordSelect(rules, answerPath(row), "On change", ["cost", "scope"], row.forcesReplace)}
-      ${keywordSelect(rules, path, "Compare as", ["equality"], isEqualByRule)}
-      ${rules.context.analysis.result?.pair && flagCheckboxes(rules, answerPath(row))}
-    </div>`;
+    ${showIf(!rules.context.host.readonly, choices)}`;
 }
 
 function suggestionView(rules: RuleEditor, suggestion: Suggestion): View {
