@@ -90,10 +90,21 @@ const richHtml = (text: RichText): string =>
 
 /** A script tag in one of the bundle's strings would move the end of the inline script. */
 function elementScript(): string {
-  const { createRequire } = process.getBuiltinModule("node:module");
-  const manifest = createRequire(import.meta.url).resolve("whyreplace/package.json");
-  const file = join(manifest, "..", "dist", "package", "element.js");
-  return escapeNonAscii(readFileSync(file, "utf8").replace(/<(?=\/?script)/gi, "\\x3c"));
+  return escapeNonAscii(readElement().replace(/<(?=\/?script)/gi, "\\x3c"));
+}
+
+/** A bundle does not contain the file, and a CommonJS bundle has no `import.meta.url` to resolve it from. */
+function readElement(): string {
+  try {
+    const { createRequire } = process.getBuiltinModule("node:module");
+    const manifest = createRequire(import.meta.url).resolve("whyreplace/package.json");
+    return readFileSync(join(manifest, "..", "dist", "package", "element.js"), "utf8");
+  } catch (cause) {
+    throw new Error(
+      'cannot load the HTML report\'s element.js from the whyreplace package. If you bundle your code, mark "whyreplace" as external and install it beside the bundle.',
+      { cause },
+    );
+  }
 }
 
 /** For JSON and JavaScript. The page is ASCII, so that a shell that re-encodes it changes no value and breaks no hash. */

@@ -1,9 +1,10 @@
 // `whyreplace/html` in an installed package returns what `--html` prints.
 /** @module-tag smoke */
 
-import { execFileSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtempSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { build } from "vite";
 import { expect, test } from "vitest";
 import { packed } from "../../support/packed.js";
 
@@ -28,4 +29,22 @@ test.each([
   const reportIn = (html: string) => JSON.parse(report.exec(html)?.[1] ?? "");
   expect(reportIn(page)).toEqual(reportIn(printed));
   expect(page.replace(report, "") === printed.replace(report, "")).toBe(true);
+});
+
+test("a bundle without the installed package says to keep it external", async () => {
+  const entry = join(folder, "bundled.mjs");
+  const imports = 'import { review } from "whyreplace"; import { toHtml } from "whyreplace/html";';
+  writeFileSync(entry, imports + PRINT);
+  const outDir = mkdtempSync(join(dirname(folder), "bundle-"));
+  await build({
+    root: folder,
+    configFile: false,
+    logLevel: "silent",
+    ssr: { noExternal: true },
+    build: { ssr: entry, outDir, rolldownOptions: { output: { entryFileNames: "bundle.mjs" } } },
+  });
+
+  const { status, stderr } = spawnSync(process.execPath, [join(outDir, "bundle.mjs")], { encoding: "utf8" });
+  expect(status).toBe(1);
+  expect(stderr).toMatch(/^Error: cannot load .+ mark "whyreplace" as external/m);
 });
