@@ -41,6 +41,7 @@ function classOf(node: CascadeNode): keyof typeof CLASSES | undefined {
 const nodeLabel = (node: CascadeNode): string =>
   `${text(compactName(node.name))}${node.count > 1 ? ` ×${node.count}` : ""}<br>${actionCaption(node).replace(/[^a-z, ]/g, " ")}`;
 
+/** A dashed edge may skip resources. */
 const arrow = ({ via, isDirect }: CascadeEdge): string =>
   (isDirect ? "-->" : "-.->") + (via === "" ? "" : `|"${text(via)}"|`);
 

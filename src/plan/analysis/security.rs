@@ -1,5 +1,8 @@
 //! Finds the changes that a reviewer must see first: those to security settings and safeguards.
 //!
+//! A change may weaken security if it turns off a safeguard, lifts a restriction, allows public access or adds a broad grant. Adding a
+//! deny rule weakens nothing, but removing or narrowing one may.
+//!
 //! It reads values before redaction, except those that the input or a rule hides, and names only the grants that a report displays.
 
 use super::permissions::{
