@@ -4,6 +4,7 @@
 import { writeFile } from "node:fs/promises";
 import { gate, review, toMarkdown, toText } from "whyreplace";
 import { toHtml } from "whyreplace/html";
+import { facts } from "whyreplace/provider-facts";
 import { plan } from "./planner.mjs";
 import { replacer, rules } from "./rules.mjs";
 import { ACTUAL, DEPLOYED_TYPES, DESIRED } from "./world.mjs";
@@ -14,7 +15,7 @@ const deployed = new Map(
   Object.entries(DEPLOYED_TYPES).map(([id, type]) => [id, { type, properties: Reflect.get(ACTUAL, id) }]),
 );
 
-const report = review(plan(desired, deployed), { rules, replacer });
+const report = review(plan(desired, deployed), { rules, replacer, facts });
 const outcome = gate(report, { failOn: ["stateful"] });
 
 process.stdout.write(toText(report, { columns: 100, gate: outcome }));
