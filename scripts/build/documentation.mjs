@@ -9,73 +9,138 @@ import { elementFile, packageFolder, pageFolder } from "./built.mjs";
 import { highlight } from "./highlight.mjs";
 import { precomputedSlot } from "./precomputed.mjs";
 
-/** The menu's groups, each with its pages: the file and its label. */
+/** The search omits this page, because it describes earlier behavior. */
+const CHANGELOG = "../CHANGELOG.md";
+
+/** The menu's groups, each with its pages: the path from docs/, and the label. */
 const MENU = {
   Start: {
     "index.md": "Quick start",
     "installation.md": "Installation",
   },
-  "Compare two documents": {
-    "old-and-new.md": "Old and new JSON",
-  },
-  "Review a plan": {
-    "reports.md": "Reading a report",
+  "Review a change": {
+    "terraform.md": "Terraform",
     "pulumi.md": "Pulumi",
-    "cloudformation.md": "CloudFormation and CDK",
-    "replacements.md": "Replacements",
-    "renames.md": "Renames",
-    "spurious-changes.md": "Spurious changes",
-    "data-loss.md": "Data loss",
+    "cloudformation.md": "CDK and CloudFormation",
+    "old-and-new.md": "Two documents",
+    "reports.md": "Read and share a report",
   },
-  CI: {
-    "pipeline.md": "Setup recipes",
-    "gates.md": "Gates and approvals",
+  "Fix it": {
+    "replacements.md": "Avoid a replacement",
+    "renames.md": "Rename without destroying",
+  },
+  "Run in CI": {
+    "pipeline.md": "Comment on a pull request",
+    "gates.md": "Block and approve changes",
   },
   "Build on it": {
-    "javascript.md": "Using JavaScript",
-    "providers.md": "Writing a Pulumi provider",
-    "element.md": "Embedding",
+    "javascript.md": "Use it from JavaScript",
+    "providers.md": "Write a Pulumi provider",
+    "element.md": "Embed a playground",
   },
   Reference: {
     "command-line.md": "CLI",
-    "input-formats.md": "Input formats",
-    "report-reference.md": "Reports",
     "api.md": "API",
-    "rules.md": "Rules",
+    "input-formats.md": "Inputs and limits",
+    "cloudformation-inputs.md": "CloudFormation inputs",
+    "resource-types.md": "Types and provider facts",
+    "data-loss.md": "Data loss",
     "differences.md": "Kinds of differences",
+    "rules.md": "Rules",
     "diagnostics.md": "Diagnostics",
     "benchmarks.md": "Accuracy and speed",
-    "upgrading.md": "Upgrading",
+    "../SECURITY.md": "Security",
+    [CHANGELOG]: "Changelog",
   },
 };
 
 /** Former pages and sections, with their addresses now. A section that is not listed follows its page. */
 const MOVED = {
+  "benchmarks.md#comparing-documents": "benchmarks.md#speed",
+  "benchmarks.md#inputs-and-methods": "benchmarks.md#accuracy",
+  "benchmarks.md#measuring-speed": "benchmarks.md#speed",
+  "benchmarks.md#page-size": "benchmarks.md#speed",
+  "benchmarks.md#reviewing-plans": "benchmarks.md#speed",
+  "benchmarks.md#the-plan-inspector": "benchmarks.md#speed",
   "causes.md": "differences.md",
-  "report-rules.md": "report-reference.md",
-  "plan-text.md": "input-formats.md#terraform-plan-text",
-  "plan-text.md#gates": "gates.md#exit-codes",
-  "plan-text.md#what-json-adds": "input-formats.md#what-json-adds",
-  "provider-facts.md": "old-and-new.md#provider-facts",
-  "provider-facts.md#types": "old-and-new.md#types",
-  "provider-facts.md#limits": "old-and-new.md#limits",
-  "command-line.md#gates": "gates.md",
-  "command-line.md#allow-files": "gates.md#allow-files",
-  "command-line.md#missing-plans": "gates.md#missing-plans",
-  "command-line.md#exit-codes": "gates.md#exit-codes",
-  "reports.md#two-documents": "old-and-new.md#on-the-page",
-  "index.md#inspector": "index.md#compare-old-and-new-json",
-  "index.md#plans": "index.md#review-a-terraform-plan",
-  "index.md#package": "javascript.md",
-  "index.md#playground": "element.md",
-  "reports.md#comparing-two-documents": "old-and-new.md#verdicts",
-  "cloudformation.md#javascript": "api.md#options",
+  "cloudformation.md#comparing-one-resource": "cloudformation-inputs.md#comparing-one-resource",
+  "cloudformation.md#data-loss": "data-loss.md#cloudformation-deletion-policies",
   "cloudformation.md#diagnostics": "diagnostics.md",
-  "report-reference.md#recommending-moves": "renames.md#when-a-move-is-recommended",
+  "cloudformation.md#javascript": "api.md#options",
+  "cloudformation.md#parameters": "cloudformation-inputs.md#parameters",
+  "cloudformation.md#reading-a-change-set": "cloudformation-inputs.md#reading-a-change-set",
+  "cloudformation.md#reading-cdk-diff": "cloudformation-inputs.md#reading-cdk-diff",
+  "cloudformation.md#systems-manager-and-other-stacks":
+    "cloudformation-inputs.md#systems-manager-and-other-stacks",
+  "command-line.md#allow-files": "gates.md#approve-a-change",
+  "command-line.md#binary-plans": "terraform.md#binary-plans",
+  "command-line.md#comparing-two-plans": "replacements.md#check-a-fix-by-comparing-two-plans",
+  "command-line.md#exit-codes": "command-line.md#exit-codes",
+  "command-line.md#gates": "gates.md",
+  "command-line.md#html-and-saved-reports": "reports.md#share-an-html-report",
+  "command-line.md#missing-plans": "gates.md#missing-plans",
+  "gates.md#allow-files": "gates.md#approve-a-change",
+  "gates.md#exit-codes": "command-line.md#exit-codes",
+  "index.md#inspector": "index.md#compare-old-and-new-json",
+  "index.md#package": "javascript.md",
+  "index.md#plans": "index.md#review-a-terraform-plan",
+  "index.md#playground": "element.md",
+  "index.md#review-a-cdk-change": "cloudformation.md",
+  "index.md#review-a-pulumi-preview": "pulumi.md",
+  "index.md#use-it-in-your-own-tool": "javascript.md#show-your-tools-plan",
+  "input-formats.md#encodings-and-limits": "input-formats.md#limits",
+  "input-formats.md#what-json-adds": "terraform.md#what-json-adds",
+  "installation.md#hosting-the-page": "element.md#hosting-the-page",
+  "installation.md#limits": "input-formats.md#limits",
+  "javascript.md#bundling": "api.md#bundling",
+  "javascript.md#comparing-in-a-provider": "api.md#comparing-in-a-provider",
+  "javascript.md#comparing-one-resource": "api.md#comparing-one-resource",
+  "javascript.md#creating-share-links": "api.md#creating-share-links",
+  "javascript.md#generating-rules-and-normalizers": "api.md#generating-rules-and-normalizers",
+  "javascript.md#initialization": "api.md#initialization",
+  "javascript.md#live-values": "api.md#live-values",
+  "old-and-new.md#different-shapes": "resource-types.md#different-shapes",
+  "old-and-new.md#limits": "resource-types.md#limits",
+  "old-and-new.md#provider-facts": "resource-types.md#provider-facts",
+  "old-and-new.md#three-way-comparison": "resource-types.md#three-way-comparison",
+  "old-and-new.md#types": "resource-types.md#types",
+  "plan-text.md": "input-formats.md#terraform-plan-text",
+  "plan-text.md#gates": "command-line.md#exit-codes",
+  "plan-text.md#what-json-adds": "terraform.md#what-json-adds",
+  "provider-facts.md": "resource-types.md#provider-facts",
+  "provider-facts.md#limits": "resource-types.md#limits",
+  "provider-facts.md#types": "resource-types.md#types",
+  "pulumi.md#reviewing-a-preview": "pulumi.md",
+  "report-reference.md": "reports.md#hidden-details",
+  "report-reference.md#evidence-of-equivalence": "differences.md#labels-and-evidence",
+  "report-reference.md#inferring-causes": "reports.md#causes",
   "report-reference.md#json-fields": "command-line.md#json-output",
-  "upgrading.md#upgrading-from-040": "upgrading.md#after-any-upgrade",
-  "upgrading.md#early-builds-of-010": "upgrading.md#deprecated-names",
-  "upgrading.md#versions-without-compareplans": "upgrading.md#deprecated-names",
+  "report-reference.md#recommending-moves": "renames.md#when-a-move-is-recommended",
+  "report-reference.md#security-notices": "reports.md#risks",
+  "report-rules.md": "reports.md#hidden-details",
+  "reports.md#code-deployments": "data-loss.md#code-deployments",
+  "reports.md#comparing-two-documents": "old-and-new.md#verdicts",
+  "reports.md#exporting-and-sharing": "reports.md#share-a-link",
+  "reports.md#labels-and-evidence": "differences.md#labels-and-evidence",
+  "reports.md#plans": "terraform.md#reading-the-report",
+  "reports.md#pull-request-comments": "pipeline.md#reading-the-comment",
+  "reports.md#questions-and-reviews": "reports.md#hidden-details",
+  "reports.md#the-plan-inspector": "reports.md#using-the-page",
+  "reports.md#two-documents": "old-and-new.md#on-the-page",
+  "spurious-changes.md": "replacements.md",
+  "upgrading.md": "../CHANGELOG.md",
+  "upgrading.md#a-tools-own-list": "../CHANGELOG.md#upgrading",
+  "upgrading.md#after-any-upgrade": "../CHANGELOG.md#upgrading",
+  "upgrading.md#allow-entries": "../CHANGELOG.md#upgrading",
+  "upgrading.md#compatibility-policy": "api.md#compatibility-policy",
+  "upgrading.md#deprecated-names": "api.md#deprecated-names",
+  "upgrading.md#early-builds-of-010": "api.md#deprecated-names",
+  "upgrading.md#gates-and-ci": "../CHANGELOG.md#upgrading",
+  "upgrading.md#rules-and-comparisons": "../CHANGELOG.md#upgrading",
+  "upgrading.md#scripts-that-read-reports": "../CHANGELOG.md#upgrading",
+  "upgrading.md#secrets": "../CHANGELOG.md#upgrading",
+  "upgrading.md#upgrading-from-040": "../CHANGELOG.md#upgrading",
+  "upgrading.md#versions-without-compareplans": "api.md#deprecated-names",
 };
 
 export const PAGES = Object.fromEntries(Object.values(MENU).flatMap(Object.entries));
@@ -92,7 +157,8 @@ function buildDocumentation() {
   mkdirSync(folder, { recursive: true });
   for (const page of pages) writeFileSync(join(folder, page.file), filled(template, page));
   writeRedirects(folder);
-  const sections = pages.flatMap(({ file, headings }) =>
+  const searched = pages.filter(({ source }) => source !== CHANGELOG);
+  const sections = searched.flatMap(({ file, headings }) =>
     headings.map(({ id, title, text }) => ({
       href: `${file}#${id}`,
       page: headings[0].title,
@@ -121,7 +187,7 @@ function redirectAsPage([from, to]) {
 
 /** Writes the table that redirect.js reads, and a stub for each former page. */
 function writeRedirects(folder) {
-  const moved = Object.entries(MOVED).map((pair) => pair.map((address) => address.replace(".md", ".html")));
+  const moved = Object.entries(MOVED).map((pair) => pair.map(htmlOf));
   writeFileSync(join(folder, "moved.js"), `export const moved = new Map(${JSON.stringify(moved)});\n`);
   const stub = readFileSync(join(source, "moved.html"), "utf8");
   for (const [from, to] of moved) {
@@ -134,7 +200,17 @@ const searchText = (markdown) => markdown.replace(/\]\([^)]*\)|<br>|[`[]/g, "");
 /** In the repository, this link explains how to open the inspector. On the site, it opens the inspector. */
 const HOME = "installation.md#opening-the-page";
 
-const htmlOf = (file) => file.replace(/\.md$/, ".html");
+/** The site is one folder, so `../SECURITY.md#limits` becomes `security.html#limits`. */
+export const htmlOf = (address) =>
+  address.replace(/^(?:\.\.\/)?([\w-]+)\.md/, (_, name) => `${name.toLowerCase()}.html`);
+
+/** Rewrites a link of a page outside docs/, so that it is relative to docs/ like all others. */
+function linkFromDocs(file, href) {
+  const isRelative = !/^(?:https?:|#)/.test(href);
+  if (!isRelative || !file.startsWith("../")) return href;
+
+  return href.startsWith("docs/") ? href.slice("docs/".length) : `../${href}`;
+}
 
 /** A page, with its headings and what it links. */
 function pageOf(file) {
@@ -152,7 +228,7 @@ function pageOf(file) {
         headings.push({ id: row[1], title: searchText(row[2]), text: "" });
       } else if (token.type === "heading_open") {
         const { content } = tokens[at + 1];
-        const id = anchorOf(content);
+        const id = unusedAnchor(anchorOf(content), headings);
         token.attrSet("id", id);
         headings.push({
           id,
@@ -166,10 +242,10 @@ function pageOf(file) {
       }
       for (const child of token.children ?? []) {
         if (child.type !== "link_open") continue;
-        const [path, anchor] = child.attrGet("href").split("#");
+        const href = linkFromDocs(file, child.attrGet("href"));
+        const [path, anchor] = href.split("#");
         links.push({ path, anchor });
-        const target = [htmlOf(path), ...(anchor === undefined ? [] : [anchor])].join("#");
-        child.attrSet("href", child.attrGet("href") === HOME ? "../index.html" : target);
+        child.attrSet("href", href === HOME ? "../index.html" : htmlOf(href));
       }
     }
   });
@@ -189,6 +265,13 @@ const anchorOf = (heading) =>
     .toLowerCase()
     .replace(/[^\p{L}\p{N}\s_-]/gu, "")
     .replace(/\s/g, "-");
+
+/** Numbers a repeated anchor, as GitHub does. */
+function unusedAnchor(anchor, headings) {
+  let unused = anchor;
+  for (let count = 1; headings.some(({ id }) => id === unused); count++) unused = `${anchor}-${count}`;
+  return unused;
+}
 
 /** The parts of an example by what the comment line above each says; none where nothing is compared. */
 function partsOf({ info, content }) {

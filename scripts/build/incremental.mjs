@@ -38,7 +38,8 @@ export function buildIncrementally({ page, bundles = true }) {
   if (!bundles) return;
   step("scripts", SCRIPT_INPUTS, buildTypeScript);
   step("element", [...SCRIPT_INPUTS, "www"], placeElement);
-  if (page) step("page", [...SCRIPT_INPUTS, "www", "docs", wasmFile], buildPage);
+  if (page)
+    step("page", [...SCRIPT_INPUTS, "www", "docs", "SECURITY.md", "CHANGELOG.md", wasmFile], buildPage);
 }
 
 /**

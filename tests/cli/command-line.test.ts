@@ -118,22 +118,6 @@ describe("as text", () => {
     expect(out).toMatchSnapshot();
   });
 
-  test("the documentation shows the actual output", () => {
-    const shown = ["docs/old-and-new.md", "docs/reports.md", "docs/command-line.md"].flatMap((file) => [
-      ...readFileSync(join(home, file), "utf8").matchAll(
-        /^\$ (?:whyreplace|node dist\/package\/cli\.js) (.+)\n([\s\S]*?)^```$/gm,
-      ),
-    ]);
-    expect(shown).toHaveLength(3);
-    for (const [, files = "", printed] of shown) expect(run(files.split(" "), {}, home).out).toBe(printed);
-  });
-
-  test("the README starts with an excerpt of the actual output", () => {
-    const readme = readFileSync(join(home, "README.md"), "utf8");
-    const [, excerpt = "no excerpt"] = /^```text\n([\s\S]+?)^```$/m.exec(readme) ?? [];
-    expect(run(["examples/modules/plan.json"], {}, home).out).toContain(excerpt);
-  });
-
   test("lines fit in 80 columns unless one word is longer", () => {
     const { out } = run(["plan.json"]);
     expect(Math.max(...out.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);

@@ -4,7 +4,7 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { pageFolder } from "../../scripts/build/built.mjs";
-import { PAGES } from "../../scripts/build/documentation.mjs";
+import { htmlOf, PAGES } from "../../scripts/build/documentation.mjs";
 import { fillEditor, Site, violations } from "../support/browser/page.js";
 
 const site = await Site.open(join(pageFolder, "docs"));
@@ -12,7 +12,7 @@ const site = await Site.open(join(pageFolder, "docs"));
 describe("the site", () => {
   const showsPage = async (file: string) => {
     const shown = await site.tab();
-    await shown.page.goto(site.url + file.replace(".md", ".html"));
+    await shown.page.goto(site.url + htmlOf(file));
     expect(await shown.page.locator("main h1").innerText()).not.toBe("");
     for (const example of (await shown.page.locator(".example").all()).slice(0, 2)) {
       await example.scrollIntoViewIfNeeded();
@@ -24,9 +24,11 @@ describe("the site", () => {
 
   test.each([
     ["plan-text.html", "input-formats.html#terraform-plan-text"],
-    ["plan-text.html#gates", "gates.html#exit-codes"],
-    ["provider-facts.html#effects", "old-and-new.html#provider-facts"],
-    ["command-line.html#allow-files", "gates.html#allow-files"],
+    ["plan-text.html#gates", "command-line.html#exit-codes"],
+    ["provider-facts.html#effects", "resource-types.html#provider-facts"],
+    ["command-line.html#allow-files", "gates.html#approve-a-change"],
+    ["spurious-changes.html#perpetual-diffs", "replacements.html#perpetual-diffs"],
+    ["upgrading.html#allow-entries", "changelog.html#upgrading"],
     ["#playground", "element.html"],
   ])("%s redirects to %s", async (from, to) => {
     const { page } = await site.tab();
@@ -50,7 +52,7 @@ describe("the site", () => {
     const { page } = await site.tab();
     await page.setViewportSize({ width: 1440, height: 900 });
     await page.goto(`${site.url}installation.html`);
-    const link = page.getByRole("list", { name: "Review a plan" }).getByRole("link", { name: "Renames" });
+    const link = page.getByRole("list", { name: "Fix it" }).getByRole("link", { name: "Rename" });
     expect(await link.isVisible()).toBe(true);
     await page.setViewportSize({ width: 390, height: 844 });
     expect(await link.isVisible()).toBe(false);
@@ -64,7 +66,7 @@ describe("the site", () => {
     await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
     await page.goto(`${site.url}pipeline.html`);
     expect(await page.locator(".hljs-attr").first().innerText()).toBe("name:");
-    await page.getByRole("button", { name: "Copy" }).first().click();
+    await page.locator(".code", { hasText: "name: plan" }).getByRole("button", { name: "Copy" }).click();
     await expect
       .poll(() => page.evaluate(() => navigator.clipboard.readText()))
       .toMatch(/^name: plan\n.*stateful$/s);

@@ -67,7 +67,8 @@ test("each rule keyword has one anchor", () => {
 
 test("every page is in the menu", () => {
   const files = readdirSync("docs").filter((file) => file.endsWith(".md"));
-  expect(Object.keys(PAGES).sort()).toEqual(files.sort());
+  const listed = Object.keys(PAGES).filter((page) => !page.startsWith("../"));
+  expect(listed.sort()).toEqual(files.sort());
 });
 
 test("links in the repository's documents resolve, in the package too", () => {
@@ -88,6 +89,7 @@ const REACT = `declare module "react" {
 
 const NODE = `declare const process: { exitCode?: number };
 declare module "node:fs/promises" {
+  export function readFile(path: string): Promise<Uint8Array>;
   export function writeFile(path: string, text: string): Promise<void>;
 }`;
 
@@ -134,17 +136,35 @@ describe("search", async () => {
     ["tainted", "replacements.html#tainted-resources"],
     ["create_before_destroy", "replacements.html#create_before_destroy"],
     ["prevent_destroy", "replacements.html#prevent_destroy"],
-    ["perpetual diff", "spurious-changes.html#perpetual-diffs"],
+    ["perpetual diff", "replacements.html#perpetual-diffs"],
     ["for_each", "renames.html#from-count-to-for_each"],
     ["import", "replacements.html#imports"],
-    ["ignore_changes", "spurious-changes.html#ignore_changes"],
-    ["exit codes", "gates.html#exit-codes"],
+    ["ignore_changes", "replacements.html#ignore_changes"],
+    ["exit codes", "command-line.html#exit-codes"],
     ["azure devops pipelines", "pipeline.html#other-runners"],
     ["iam-policy", "rules.html#iam-policy"],
     ["ForceNew", "replacements.html#forcenew-attributes"],
     ["old and new json", "old-and-new.html#getting-old-and-new-json"],
   ])("the first result for %s is its guide", (query, href) => {
     expect(search(query)[0]?.href).toBe(href);
+  });
+
+  test.each([
+    ["approve a change", "gates.html"],
+    ["ignore a key", "old-and-new.html"],
+    ["rename without destroying", "renames.html"],
+    ["hide a secret", "reports.html"],
+    ["review a terraform plan", "terraform.html"],
+    ["review a pulumi preview", "pulumi.html"],
+    ["review a cdk change", "cloudformation.html"],
+    ["compare two documents", "old-and-new.html"],
+    ["comment on a pull request", "pipeline.html"],
+    ["avoid a replacement", "replacements.html"],
+    ["share a report", "reports.html"],
+    ["install", "installation.html"],
+    ["report a vulnerability", "security.html"],
+  ])("the first result for the task %j is in %s", (task, page) => {
+    expect(search(task)[0]?.href.split("#")[0]).toBe(page);
   });
 
   test("a heading is not indexed under the previous section", () => {

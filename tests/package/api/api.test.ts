@@ -831,12 +831,14 @@ describe("with memory for 16 MB", () => {
   });
 });
 
-const EXAMPLES = ["README.md", "docs/javascript.md", "docs/providers.md"].flatMap((file) => {
+const EXAMPLES = ["README.md", "docs/api.md", "docs/providers.md"].flatMap((file) => {
   const text = readFileSync(join(import.meta.dirname, "..", "..", "..", file), "utf8");
-  return [...text.matchAll(/```js\n([\s\S]*?)```/g)].map(([, code = ""], at) => ({ file, at, code }));
+  // tests/cli/manual-outputs.test.ts runs the programs that are followed by their output.
+  const blocks = text.matchAll(/```js\n((?:(?!```).*\n)*)```(?!\n\nIt prints:)/g);
+  return [...blocks].map(([, code = ""], at) => ({ file, at, code }));
 });
 
-test("the documentation has its examples", () => expect(EXAMPLES).toHaveLength(8));
+test("the documentation has its examples", () => expect(EXAMPLES).toHaveLength(6));
 
 test.each(EXAMPLES)("example $at of $file runs unchanged", ({ file, at, code }) => {
   const script = join(archive.folder, "node_modules", `${file.replace("/", "-")}-${at}.mjs`);
