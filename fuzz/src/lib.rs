@@ -32,6 +32,7 @@ use std::sync::LazyLock;
 use std::time::Duration;
 use whyreplace::internals::{EqualityWord, Term};
 use whyreplace::schema::{FactLookup, Family, Format, OldIs, Options};
+use whyreplace::{Comparison, ExtraInputs};
 
 /// The time limit for one input, which allows for coverage instrumentation.
 const BASE: Duration = Duration::from_secs(1);
@@ -42,7 +43,7 @@ const LONGEST: usize = 2000;
 
 type Target = fn(&str);
 
-const TARGETS: [(&str, Target); 11] = [
+const TARGETS: [(&str, Target); 12] = [
     ("parser", parsers::agree),
     ("paths", paths),
     ("rules", rules),
@@ -54,6 +55,7 @@ const TARGETS: [(&str, Target); 11] = [
     ("terraform-text", plans),
     ("pulumi-text", plans),
     ("cdk-diff", plans),
+    ("excerpts", excerpts),
 ];
 
 static TARGET: LazyLock<Target> = LazyLock::new(|| {
@@ -193,9 +195,26 @@ fn shapes(text: &str) {
     }
 }
 
+/// A line diff, or two pasted parts of documents. A diff never claims that nothing changes, and gives no corrected document.
+fn excerpts(text: &str) {
+    let (extra, options) = (ExtraInputs::default(), Options::default());
+    if let Some((old, new)) = text.split_once('\0') {
+        let comparison = Comparison::of_pasted([old, new].map(Vec::from), extra, options);
+        comparison.conclusion(0);
+        comparison.findings(0);
+        comparison.diagnostics();
+    } else if let Some(comparison) = Comparison::of_diff(text.into(), extra, options) {
+        comparison.conclusion(0);
+        comparison.findings(0);
+        comparison.diagnostics();
+        assert!(!comparison.report().identical);
+        assert_eq!(comparison.corrected_new(), None);
+    }
+}
+
 /// Bytes that are not UTF-8 go to the plan reader, which accepts mixed encodings.
 fn encodings(bytes: &[u8]) {
-    whyreplace::Comparison::review(bytes.to_vec(), None, Options::default()).diagnostics();
+    Comparison::review(bytes.to_vec(), None, Options::default()).diagnostics();
 }
 
 /// A text that is a plan or may be one.
@@ -214,7 +233,7 @@ fn syntaxes(text: &str) {
     let values = removed.findings(0).into_iter().filter_map(|finding| finding.old?.range);
     let problems = same.diagnostics().into_iter().filter_map(|diagnostic| diagnostic.range);
     assert!(values.chain(problems).all(|range| range.end.offset <= length));
-    whyreplace::Comparison::review_exports(text.into(), text.into(), None, Options::default()).diagnostics();
+    Comparison::review_exports(text.into(), text.into(), None, Options::default()).diagnostics();
 }
 
 /// An old and a new template, or one change set.
@@ -222,8 +241,7 @@ fn cloudformation(text: &str) {
     const SCHEMAS: &str = "AWS::DynamoDB::Table|KeySchema/*/AttributeName TableName|BillingMode|TableName|";
     let Some((old, new)) = text.split_once('\0') else { return plans(text) };
     let (templates, context) = ([old, new].map(Vec::from), whyreplace::TemplateContext::default());
-    let comparison =
-        whyreplace::Comparison::review_templates(templates, context, SCHEMAS, None, Options::default());
+    let comparison = Comparison::review_templates(templates, context, SCHEMAS, None, Options::default());
     if comparison.report().format != Format::Refused {
         assert_eq!(whole_report::fault(&comparison, ""), None);
     }

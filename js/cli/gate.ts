@@ -32,6 +32,8 @@ export interface GateFlags extends Omit<GateOptions, "allow"> {
 export interface Reports {
   shown: Report | ComparedPlans;
   gated: Report;
+  /** The file to which the positions in both documents refer, if it is a diff. */
+  sidesFile?: string;
 }
 
 interface GateRun {

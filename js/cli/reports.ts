@@ -1,7 +1,8 @@
 // Reads the inputs of a request and chooses the comparison that fits them.
 
 import { comparePlans, isOfTool } from "../api/compare-plans.js";
-import { compare, review, reviewExports, reviewStacks, type StackInput } from "../api/index.js";
+import { review, reviewExports, reviewStacks, type StackInput } from "../api/index.js";
+import { compareDiff, comparePasted, isDiff } from "../api/pasted.js";
 import { type BothSides, splitSides } from "../bridge/sides.js";
 import { savedReportText } from "../compat/detect-report.js";
 import { withInference } from "../facts/fitting-types.js";
@@ -71,7 +72,7 @@ async function reportsOfTwo(
 
   const options = await pairOptions(request, rules);
   const many = reportsOfMany(old, now, rules);
-  if (many === undefined) return alone(compare(old, now, options));
+  if (many === undefined) return alone(comparePasted(old, now, options));
 
   refusePairOptions(request, many.what);
   // A gate prints its own hint.
@@ -86,7 +87,7 @@ function refusePairOptions({ pair, extra }: Request, inputKind: string): void {
   if (flags.length > 0) throw new UserError(`${joined(flags)} cannot be used with two ${inputKind}.`);
 }
 
-/** Reads a plan, a saved report, or a document that holds both sides of one resource. */
+/** Reads a plan, a saved report, or an input that holds both sides of one resource. */
 async function reportOfOne(
   file: string,
   request: Request,
@@ -100,8 +101,12 @@ async function reportOfOne(
     if (saved !== undefined) return saved;
 
     plan ??= review(input, rules);
-    const sides = plan.format === "refused" ? splitSides(input) : null;
-    if (sides !== null) return alone(compareSides(sides, await pairOptions(request, rules)));
+    if (plan.format === "refused") {
+      const sides = splitSides(input);
+      if (sides !== null) return alone(compareSides(sides, await pairOptions(request, rules)));
+      if (isDiff(input))
+        return { ...alone(compareDiff(input, await pairOptions(request, rules))), sidesFile: file };
+    }
   }
 
   if (request.pairOption !== undefined) throw requiresPair(request.pairOption);
@@ -111,7 +116,7 @@ async function reportOfOne(
 /** The user's options outrank what the input states. */
 function compareSides(sides: BothSides, options: Options): Comparison {
   const oldIs = options.oldIs ?? (sides.hasOldInputs ? "inputs" : undefined);
-  return compare(sides.old, sides.new, { ...(sides.type && { type: sides.type }), ...options, oldIs });
+  return comparePasted(sides.old, sides.new, { ...(sides.type && { type: sides.type }), ...options, oldIs });
 }
 
 async function pairOptions({ pair, extra }: Request, { rules, facts }: PlanOptions): Promise<Options> {

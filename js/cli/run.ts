@@ -49,7 +49,7 @@ async function run(args: readonly string[]): Promise<Exit> {
 
   const { shown, gated } = reports;
   checkStackCount(shown, gated, request.expectedStacks);
-  const names = namesOf(request, rules);
+  const names = namesOf(request, rules, reports.sidesFile);
   if (request.emit === "moves") return print([emitMoves(gated, names, request.verbose)], EXIT.fine);
 
   const gatedNames = shown === gated ? names : { ...names, plan: names.new };
@@ -124,11 +124,13 @@ function printDiagnostics({ diagnostics }: PlainReport | ComparedPlans, names: D
   printMessages(bySeverity(diagnostics).map((each) => diagnosticText(each, names)));
 }
 
-function namesOf({ documents, extra }: Request, { file }: CombinedRules): DocumentNames {
+function namesOf({ documents, extra }: Request, { file }: CombinedRules, sidesFile?: string): DocumentNames {
   const name = (input: string, file: string | undefined) =>
     file === undefined ? {} : { [input]: displayName(file) };
   return {
     ...("plan" in documents && name("plan", documents.plan)),
+    ...name("old", sidesFile),
+    ...name("new", sidesFile),
     ...("old" in documents && { ...name("old", documents.old), ...name("new", documents.now) }),
     ...name("remote", extra.remote),
     ...name("provider-diff", extra.providerDiff),

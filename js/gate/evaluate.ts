@@ -15,8 +15,8 @@ import {
   isInferredReplacement,
   isOnlyLikely,
   reason,
-  skippedWrapper,
   uncheckedUpdates,
+  uncomparedParts,
   unconfirmedPreview,
   unknownCosts,
   unlistedDependents,
@@ -106,7 +106,7 @@ function evaluate(report: Report, request: GateRequest): GateResult {
       ...unconfirmedPreview(report, request),
       ...unlistedDependents(report, request),
       ...uncheckedUpdates(report, gated, request),
-      ...skippedWrapper(report, request),
+      ...uncomparedParts(report, request),
       ...foreignRules(report, request),
     );
 

@@ -141,17 +141,14 @@ export function unlistedDependents({ diagnostics }: Report, { failOn, name }: Ga
   return [reason("unlisted-dependents", message, [note])];
 }
 
-/** The parts of a wrapper that were not compared may hold a change. */
-export function skippedWrapper({ diagnostics }: Report, { name }: GateRequest): GateReason[] {
-  const notes = diagnostics.filter(({ code }) => code === "wrapper-skipped");
+/** The rest of an excerpt, or of a wrapper, may hold a change. */
+export function uncomparedParts({ diagnostics }: Report, { name }: GateRequest): GateReason[] {
+  const notes = diagnostics.filter(({ code }) => code === "wrapper-skipped" || code === "excerpt");
   if (notes.length === 0) return [];
-  return [
-    reason(
-      "incomplete",
-      `${name("failOn")} cannot decide, because only part of a document was compared.`,
-      notes,
-    ),
-  ];
+
+  const isExcerpt = notes.some(({ code }) => code === "excerpt");
+  const cause = isExcerpt ? "the input is only an excerpt" : "only part of a document was compared";
+  return [reason("incomplete", `${name("failOn")} cannot decide, because ${cause}.`, notes)];
 }
 
 /** An update that was not checked against its type's schema may be a replacement. `gated` are the resources in scope. */

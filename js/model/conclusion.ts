@@ -47,6 +47,20 @@ export const engineKeys = (conclusion: Conclusion): Set<string> => pathsWith(con
 export const possiblyWriteOnly = (conclusion: Conclusion): Set<string> =>
   pathsWith(conclusion, "only-in-new");
 
+/** The keys that are null in New, and that the service may have filled in. */
+export const possiblyFilledIn = (conclusion: Conclusion): Set<string> => pathsWith(conclusion, "null-in-new");
+
+/** Whether the input shows only parts of the documents. */
+export const isExcerpt = ({ reasons }: Conclusion): boolean => reasons.some(({ kind }) => kind === "excerpt");
+
+/** The number of hunks of a line diff that were not read. */
+export const unreadHunks = ({ reasons }: Conclusion): number =>
+  Number(reasons.find(({ kind }) => kind === "unread-hunks")?.detail ?? 0);
+
+/** The path of the first object whose keys are in another order, if nothing else differs. */
+export const reorderedObject = (conclusion: Conclusion): string | undefined =>
+  [...pathsWith(conclusion, "key-order")][0];
+
 /** The open keys of a live Kubernetes object that its last-applied annotation lacks. */
 export const neverApplied = (conclusion: Conclusion): Set<string> => pathsWith(conclusion, "never-applied");
 

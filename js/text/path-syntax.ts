@@ -32,3 +32,7 @@ export const withWildcards = (path: string): string =>
   segmentsOf(path)
     .map((segment) => (isElementSegment(segment) ? "[*]" : segment))
     .join("");
+
+/** Whether a path leads through a parent that a line diff does not show. No rule matches such a path. */
+export const hasHiddenParent = (path: string): boolean =>
+  segmentsOf(path).some((segment) => segment === "…" || segment === ".…");

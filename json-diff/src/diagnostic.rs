@@ -125,6 +125,12 @@ codes! {
     InputSyntax "input-syntax" Note;
     /// A placeholder such as `[Object]`, which cannot be compared.
     ValueOmitted "value-omitted" Warning;
+    /// The input shows only parts of two documents, as a line diff does. It can fail a gate, but not pass one.
+    Excerpt "excerpt" Note;
+    /// A hunk of a line diff was not read, so its changes are missing from the report.
+    HunkUnread "hunk-unread" Warning;
+    /// No hunk of a line diff can be read as JSON or YAML.
+    DiffUnreadable "diff-unreadable" Error;
     /// Server-set fields of a Kubernetes manifest are ignored.
     ServerFields "server-fields" Note;
     /// The documents have different shapes or key spellings, and were aligned before they were compared.

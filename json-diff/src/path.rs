@@ -18,6 +18,22 @@
 use crate::json::{self, Document, NodeId, NodeKind};
 use std::fmt;
 
+/// Stands for one or more keys and indexes that a line diff does not show.
+pub const HIDDEN_PARENT: &str = "…";
+
+/// Starts the key of a hunk's outermost hidden parent. The noncharacter keeps it apart from real keys.
+const HUNK_KEY: &str = "…\u{fdd1}";
+
+/// The key of a hunk's outermost hidden parent. Each hunk has its own, and all are printed as [`HIDDEN_PARENT`].
+pub fn hidden_parent(hunk: usize) -> String {
+    format!("{HUNK_KEY}{hunk}")
+}
+
+/// Whether a key was made by [`hidden_parent`].
+pub fn is_hidden_parent(key: &str) -> bool {
+    key.starts_with(HUNK_KEY)
+}
+
 /// A path syntax variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PathSyntax {
@@ -154,7 +170,7 @@ impl Path {
     /// The name of the path's top-level property.
     pub fn first_name(&self) -> String {
         match self.0.first() {
-            Some(Step::Key(key)) => key.clone(),
+            Some(Step::Key(key)) if !is_hidden_parent(key) => key.clone(),
             step => Path(step.cloned().into_iter().collect()).to_string(),
         }
     }
@@ -167,10 +183,29 @@ impl Path {
         }
     }
 
+    /// Whether it leads through a parent that a line diff does not show.
+    pub fn has_hidden_parent(&self) -> bool {
+        self.keys().any(is_hidden_parent)
+    }
+
     pub fn spelled(&self, syntax: PathSyntax) -> String {
         let mut text = String::new();
+        let mut is_hidden = false;
         for step in &self.0 {
-            push_step(&mut text, step, syntax);
+            match step {
+                Step::Key(key) if is_hidden_parent(key) || (is_hidden && key == HIDDEN_PARENT) => {
+                    if !text.ends_with(HIDDEN_PARENT) {
+                        push_name(&mut text, HIDDEN_PARENT);
+                    }
+                    is_hidden = true;
+                }
+                // The start of this list is hidden too.
+                Step::Index(_) if is_hidden => push_bracket(&mut text, "?"),
+                _ => {
+                    push_step(&mut text, step, syntax);
+                    is_hidden = false;
+                }
+            }
         }
         text
     }

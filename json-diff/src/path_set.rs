@@ -1,7 +1,7 @@
 //! A trie of path patterns, for matching a path or finding all matches in a document.
 
 use crate::json::{Document, NodeId, NodeKind};
-use crate::path::{Literal, Path, Step, is_like};
+use crate::path::{Literal, Path, Step, is_hidden_parent, is_like};
 use crate::pulumi_value::Scalar;
 use smallvec::{SmallVec, smallvec};
 use std::cell::OnceCell;
@@ -12,6 +12,8 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub struct Patterns {
     nodes: Vec<PatternNode>,
+    /// Whether the documents are a line diff. No wildcard matches its hidden parents, whose depth is unknown.
+    pub skips_hidden_parents: bool,
 }
 
 /// Nodes of patterns that a path matches so far, most specific first.
@@ -44,7 +46,7 @@ const ROOT: u32 = 0;
 
 impl Default for Patterns {
     fn default() -> Self {
-        Patterns { nodes: vec![PatternNode::default()] }
+        Patterns { nodes: vec![PatternNode::default()], skips_hidden_parents: false }
     }
 }
 
@@ -80,6 +82,9 @@ impl Patterns {
             match step {
                 ReachedStep::Key(key) => {
                     next.extend(node.keys.get(*key).copied());
+                    if self.skips_hidden_parents && is_hidden_parent(key) {
+                        continue;
+                    }
                     let globs = node.likes.iter().filter(|(parts, _)| is_like(parts, key));
                     next.extend(globs.map(|(_, child)| *child));
                 }

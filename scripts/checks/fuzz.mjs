@@ -60,10 +60,12 @@ const SEEDS = {
     return [
       flat,
       paste,
+      ...cliInputs("plan-statements"),
       ...Object.values(JSON.parse(gunzipSync(readFileSync(file)))).map(({ text }) => text),
     ];
   },
-  "pulumi-text": () => recordings("pulumi-text"),
+  "pulumi-text": () => [...recordings("pulumi-text"), ...cliInputs("pulumi-runs")],
+  excerpts: () => cliInputs("excerpts"),
   "cdk-diff": () => recordings("cdk-diff"),
   plans: () => cases("plans").map((each) => each.text ?? JSON.stringify(each.plan)),
 };
@@ -110,6 +112,22 @@ function fuzzNormalizers(pairs) {
 function recordings(name) {
   const corpus = join(root, "tests", "corpus", name);
   return readdirSync(corpus).map((file) => readFileSync(join(corpus, file), "utf8"));
+}
+
+/**
+ * The inputs of each case in a folder of tests/cli/cases/.
+ * @param {string} name
+ */
+function cliInputs(name) {
+  const folder = join(root, "tests", "cli", "cases", name);
+  const files = readdirSync(folder);
+  const read = (file) => readFileSync(join(folder, file), "utf8");
+  return JSON.parse(read("cases.json")).map(({ args }) =>
+    args
+      .filter((argument) => files.includes(argument))
+      .map(read)
+      .join("\0"),
+  );
 }
 
 /** All cases of a folder of tests/. */

@@ -10,4 +10,4 @@ mod typescript;
 
 pub use crate::input::sides::{BothSides, split_sides};
 pub use comparison::Comparison;
-pub use read::{compare, detect, review};
+pub use read::{compare, detect, is_diff, review};

@@ -7,21 +7,34 @@ use crate::diagnostics;
 use crate::diff::decide::{Documents, limits};
 use crate::explain::SecretTexts;
 use crate::input::dispatch::{self, ReadOptions};
+use crate::input::excerpt::{self, ExcerptPair};
 use crate::model::Plan;
 use crate::plan::{PlanSet, ReviewedPlan, summary};
 use crate::providers::facts::with_inferred_types;
 use crate::report::{ExtraInputs, ReviewedPair};
-use crate::schema::{DetectedFormat, Diagnostic, Format, Input, Options, Report, Resource};
+use crate::schema::{DetectedFormat, Diagnostic, Format, Input, OldIs, Options, Report, Resource};
 use crate::syntax;
 use crate::tools::cloudformation::{context::TemplateContext, stack};
 use crate::tools::terraform::hcl;
 use json_diff::diagnostic::{Code, Problem};
-use json_diff::json::{self, Document, LineIndex, ParseFailure, Source};
+use json_diff::json::{self, Document, Limits, LineIndex, ParseFailure, Source};
 use json_diff::pulumi_value;
 use std::rc::Rc;
 
 fn read_options(options: &Options) -> ReadOptions<'_> {
     ReadOptions { limits: limits(options.limits), facts: options.facts.as_ref() }
+}
+
+/// Both documents are read alike, because the diff assumes that equal text has the same meaning.
+fn read_both(
+    texts: [Vec<u8>; 2],
+    are_objects: [bool; 2],
+    limits: Limits,
+) -> [Result<Document, ParseFailure>; 2] {
+    let is_live = (0..2).all(|side| are_objects[side] || texts[side] == b"null");
+    let read = if is_live { pulumi_value::read_both_live } else { pulumi_value::read_both };
+    read(texts, limits)
+        .map(|read| read.or_else(|failure| syntax::recover(failure, limits)).map_err(hcl::explain_failure))
 }
 
 impl Comparison {
@@ -42,22 +55,42 @@ impl Comparison {
         let limits = limits(options.limits);
         let identical = json::are_same(&texts[0], &texts[1]);
 
-        // Both documents are read alike, because the diff assumes that equal text has the same meaning.
-        let is_live = (0..2).all(|side| are_objects[side] || texts[side] == b"null");
-        let read_both = if is_live { pulumi_value::read_both_live } else { pulumi_value::read_both };
-        let [old, new] = read_both(texts, limits).map(|read| {
-            read.or_else(|failure| syntax::recover(failure, limits))
-                .map(Rc::new)
-                .map_err(hcl::explain_failure)
-        });
-        let (old, new) = match (old, new) {
-            (Ok(old), Ok(new)) => (old, new),
-            (old, new) => {
-                let refusals = [(old.err(), Input::Old), (new.err(), Input::New)];
-                return Comparison::refused(&refusals, extra.rules, None);
-            }
-        };
+        match read_both(texts, are_objects, limits) {
+            [Ok(old), Ok(new)] => Comparison::of_whole([old, new], identical, are_objects, extra, options),
+            [old, new] => Comparison::refused_pair([old.err(), new.err()], extra),
+        }
+    }
 
+    /// Like [`Comparison::new`], but either document may also be a part of one: members without their braces, a document with
+    /// `...`, or escaped JSON. The result is then an excerpt, which passes no gate.
+    pub fn of_pasted(texts: [Vec<u8>; 2], extra: ExtraInputs, options: Options) -> Comparison {
+        let limits = limits(options.limits);
+        let identical = json::are_same(&texts[0], &texts[1]);
+
+        match excerpt::read_pasted(read_both(texts, [false; 2], limits), limits) {
+            Ok(pair) if pair.excerpt.notes.is_empty() => {
+                Comparison::of_whole(pair.documents, identical, [false; 2], extra, options)
+            }
+            Ok(pair) => Comparison::of_excerpt(pair, extra, options),
+            Err(failures) => Comparison::refused_pair(*failures, extra),
+        }
+    }
+
+    /// Compares the two sides of a line diff, or of the `diff` member of an Ansible result. Returns `None` for other input.
+    pub fn of_diff(text: Vec<u8>, extra: ExtraInputs, options: Options) -> Option<Comparison> {
+        Some(match excerpt::read_diff(text, limits(options.limits))? {
+            Ok(pair) => Comparison::of_excerpt(pair, extra, options),
+            Err(failure) => Comparison::refused_pair([Some(failure), None], extra),
+        })
+    }
+
+    fn of_whole(
+        [old, new]: [Document; 2],
+        identical: bool,
+        are_objects: [bool; 2],
+        extra: ExtraInputs,
+        options: Options,
+    ) -> Comparison {
         if are_objects == [false; 2]
             && let Some(problem) = many_resources([&old, &new])
         {
@@ -65,10 +98,20 @@ impl Comparison {
         }
 
         let identical = identical && !syntax::has_omissions(&old);
-        let [annotated_old, annotated_new] = syntax::annotate_conflicts([&old, &new], limits);
-        let (old, new) = (annotated_old.map_or(old, Rc::new), annotated_new.map_or(new, Rc::new));
+        let [annotated_old, annotated_new] = syntax::annotate_conflicts([&old, &new], limits(options.limits));
+        let (old, new) = (Rc::new(annotated_old.unwrap_or(old)), Rc::new(annotated_new.unwrap_or(new)));
         let documents = Documents { identical, are_objects, ..Documents::new(old, new) };
         Comparison::of_pair(documents, extra, options)
+    }
+
+    fn of_excerpt(pair: ExcerptPair, extra: ExtraInputs, options: Options) -> Comparison {
+        let [old, new] = pair.documents.map(Rc::new);
+        let documents = Documents { excerpt: Some(Rc::new(pair.excerpt)), ..Documents::new(old, new) };
+        Comparison::of_pair(documents, extra, options)
+    }
+
+    fn refused_pair([old, new]: [Option<ParseFailure>; 2], extra: ExtraInputs) -> Comparison {
+        Comparison::refused(&[(old, Input::Old), (new, Input::New)], extra.rules, None)
     }
 
     /// Analyzes a plan in any supported format, encoded as UTF-8 or UTF-16 and possibly embedded in a log.
@@ -193,7 +236,11 @@ impl Comparison {
         Comparison::with(report, ReviewedContent::Refused(diagnostics, documents), Rc::default())
     }
 
-    fn of_pair(documents: Documents, extra: ExtraInputs, options: Options) -> Comparison {
+    fn of_pair(documents: Documents, extra: ExtraInputs, mut options: Options) -> Comparison {
+        if documents.excerpt.as_ref().is_some_and(|excerpt| excerpt.has_old_inputs) {
+            options.old_is.get_or_insert(OldIs::Inputs);
+        }
+
         let is_live = options.remote_is_object && documents.are_objects == [true; 2];
         let read = if is_live { pulumi_value::read_live } else { syntax::read };
         let remote = match extra.remote.map(|remote| read(remote, limits(options.limits))) {
@@ -261,6 +308,11 @@ pub fn compare(old: Vec<u8>, new: Vec<u8>, rules: Option<Vec<u8>>, options: Opti
 /// Analyzes every resource in a plan. See [`Comparison::review`].
 pub fn review(plan: Vec<u8>, rules: Option<Vec<u8>>, options: Options) -> Comparison {
     Comparison::review(plan, rules, options)
+}
+
+/// Whether [`Comparison::of_diff`] accepts an input.
+pub fn is_diff(text: Vec<u8>) -> bool {
+    excerpt::read_diff(text, Limits::default()).is_some()
 }
 
 /// Detects the input format.

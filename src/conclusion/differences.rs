@@ -29,6 +29,8 @@ pub struct PairDifferences<'r> {
     /// Whether the facts are those of an inferred type, or of the schema from which the stated type is generated.
     pub is_type_assumed: bool,
     pub is_unaligned: bool,
+    /// Whether alignment has edited a document.
+    pub is_reshaped: bool,
     /// Whether keys were matched across spellings without a type.
     pub is_respelled: bool,
     /// Whether only the part of a document that seems to be the resource is compared.
@@ -72,6 +74,8 @@ pub struct PairDifference<'r> {
     pub is_open: bool,
     /// Whether it is a key of New that the service may never return.
     pub is_only_in_new: bool,
+    /// Whether New has null for a value that the service may have filled in.
+    pub is_null_in_new: bool,
 }
 
 impl PairDifference<'_> {
@@ -113,6 +117,7 @@ impl<'r> PairDifferences<'r> {
             knows_costs,
             is_type_assumed: facts.is_some_and(|applied| applied.facts.is_derived())
                 && !all.iter().any(PairDifference::has_users_cost),
+            is_reshaped: pair.is_some_and(|pair| pair.aligned().is_changed()),
             is_unaligned: has_note(Code::ShapesDiffer),
             is_respelled: has_note(Code::KeysRespelled),
             is_wrapper_skipped: has_note(Code::WrapperSkipped),
@@ -208,7 +213,7 @@ fn pair_differences<'r>(
             context,
             is_settled_by_facts,
             forces_as_written: !is_settled_by_facts && (assessed.forces_replace || forces_strictly),
-            is_undecided: is_in(&conditional),
+            is_undecided: is_in(&conditional) || assessed.path.has_hidden_parent(),
             is_unlisted: is_in(&unlisted),
             is_unmatched: facts.is_some_and(|facts| facts.is_unmatched(&assessed.path))
                 && !context.is_some_and(|context| context.has_users_cost()),
@@ -221,6 +226,8 @@ fn pair_differences<'r>(
             is_engine_key,
             is_open: open_keys.len() == paths.len(),
             is_only_in_new: new_keys.len() == paths.len(),
+            is_null_in_new: !is_explained
+                && one_sided.as_ref().zip(context).is_some_and(|(keys, context)| keys.is_nulled(&context)),
             open_keys,
         });
     }

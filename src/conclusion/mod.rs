@@ -5,6 +5,7 @@ mod differences;
 mod effects;
 mod embedded;
 mod inferred;
+mod observations;
 mod one_sided;
 mod open_keys;
 mod verdict;

@@ -69,7 +69,7 @@ impl<'p> OneSidedKeys<'p> {
         }
 
         let path = context.path();
-        if path.0.len() > STEPS || is_named_by_user(context, &path) {
+        if !can_take_rule(context, &path) {
             return None;
         }
 
@@ -83,6 +83,16 @@ impl<'p> OneSidedKeys<'p> {
             context.old.is_some_and(|old| matches!(documents.old.kind(old), NodeKind::Map | NodeKind::Null));
         let is_never_applied = origin == Some(LiveOrigin::NeverApplied);
         Some(OneSidedKey { path, pattern, kind: site.kind, may_be_object, is_never_applied })
+    }
+
+    /// Whether New has null for a key that has a value in Old, and neither a rule nor a provider fact says what that means.
+    /// Such a key is not open, because null may clear the value.
+    pub fn is_nulled(&self, context: &SiteContext) -> bool {
+        let SiteContext { differences, site, documents, .. } = *context;
+        let is_null = site.kind == ChangeKind::Update
+            && context.new.is_some_and(|new| documents.new.kind(new) == NodeKind::Null);
+        let is_key = differences.paths.ends_with_key(site.path) && !differences.is_in_text(site.path);
+        is_null && is_key && self.facts.is_none() && can_take_rule(context, &context.path())
     }
 
     /// The pattern for a key in all list elements, unless a provider fact or one of those elements accounts for it.
@@ -105,6 +115,11 @@ impl<'p> OneSidedKeys<'p> {
         let Some(applied @ AppliedFacts { facts, .. }) = self.facts else { return false };
         applied.is_managed(path) || (!facts.is_partial && context.has_scope_from_facts())
     }
+}
+
+/// Whether a new rule could name the key, and none does yet.
+fn can_take_rule(context: &SiteContext, path: &Path) -> bool {
+    path.0.len() <= STEPS && !path.has_hidden_parent() && !is_named_by_user(context, path)
 }
 
 fn is_template_entry(document: &Document) -> bool {

@@ -1,6 +1,7 @@
 //! Predicts the outcomes if the service sets the keys that only Old has, and lists those keys.
 
 use super::differences::PairDifferences;
+use super::observations::observations;
 use super::verdict::predict_as_removed;
 use crate::schema::{Certainty, Conclusion, KeyReason, KeyReasonKind, OpenKey, OpenKeys, Prediction};
 use indexmap::IndexMap;
@@ -9,6 +10,8 @@ use json_diff::path::Path;
 /// The conclusion without its fix. Open keys count toward each action, but not toward the weakest possible one.
 pub fn predict(differences: &PairDifferences) -> Conclusion {
     let mut conclusion = predict_as_removed(differences);
+    conclusion.reasons.extend(observations(differences));
+
     let keys = open_keys(differences);
     if keys.is_empty() {
         return conclusion;

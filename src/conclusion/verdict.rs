@@ -4,6 +4,7 @@ use super::differences::{PairDifference, PairDifferences};
 use super::embedded::embedded_mismatches;
 use crate::diff::decide::SiteContext;
 use crate::input::dispatch::manifest_type;
+use crate::input::excerpt::Excerpt;
 use crate::normalize::quantity_in_base_units;
 use crate::providers::facts::{converted_type, kubernetes};
 use crate::report::AssessedDifference;
@@ -68,7 +69,24 @@ pub(super) fn predict_as_removed(differences: &PairDifferences) -> Conclusion {
     if differences.is_respelled {
         leave_open(&mut conclusion);
     }
+    if let Some(excerpt) = &documents.excerpt {
+        limit_to_excerpt(&mut conclusion, excerpt);
+    }
     conclusion
+}
+
+/// An excerpt cannot show that nothing changes. After an unread hunk, only a replacement is still known.
+fn limit_to_excerpt(conclusion: &mut Conclusion, excerpt: &Excerpt) {
+    let has_unread_hunks = excerpt.unread_hunks > 0;
+    let predictions = [&mut conclusion.expected, &mut conclusion.normalized];
+    for prediction in predictions.into_iter().chain(&mut conclusion.with_rules) {
+        let is_mild = matches!(prediction.action, Action::NoOp | Action::Update);
+        if has_unread_hunks && is_mild && prediction.verdict != PredictedVerdict::Rejected {
+            *prediction = Prediction { paths: std::mem::take(&mut prediction.paths), ..unaligned().expected };
+        } else if prediction.action == Action::NoOp {
+            assume(prediction);
+        }
+    }
 }
 
 /// A provider's handling of keys in another spelling is unknown, with or without normalizing.
@@ -89,6 +107,10 @@ fn reason_without_facts(difference: &PairDifference) -> Option<KeyReason> {
     }
     if difference.is_only_in_new {
         return Some(KeyReason { path, kind: KeyReasonKind::OnlyInNew, detail: String::new() });
+    }
+
+    if difference.is_null_in_new && !difference.assessed.forces_replace {
+        return Some(KeyReason { path, kind: KeyReasonKind::NullInNew, detail: String::new() });
     }
 
     let context = difference.context.filter(|_| difference.assessed.forces_replace)?;

@@ -16,7 +16,7 @@ use crate::input::dispatch::manifest_type;
 use crate::normalize::{self, NormalValue};
 use crate::providers::facts::converted_type;
 use crate::providers::quirks::{ResourceKnowledge, attribute_names};
-use crate::rules::{EqualityWord, Term};
+use crate::rules::{EqualityWord, Term, Word};
 use crate::schema::{Cause, Classification, Evidence, Grade, ReallyChanges, SettledBy};
 use json_diff::diff::{DiffSite, PairId, PathId, Side};
 use json_diff::json::{NodeId, NodeKind};
@@ -61,6 +61,9 @@ pub struct Observation<'a> {
 /// Assesses the differences of one `Differences`.
 pub struct Assessor {
     knowledge: ResourceKnowledge,
+    has_hidden_parents: bool,
+    /// Whether a tool has planned the change, as opposed to two documents.
+    is_planned: bool,
     /// Cached results for enclosing values, which many differences share.
     ancestors: RefCell<BTreeMap<PathId, Option<Equivalence>>>,
 }
@@ -76,12 +79,29 @@ impl Assessor {
                 documents,
                 decision.plan_metadata.has_elided_values,
             ),
+            has_hidden_parents: decision.plan_metadata.has_hidden_parents,
+            is_planned: decision.plan_metadata.stated.is_some(),
             ancestors: RefCell::default(),
         }
     }
 
-    /// Decides whether a difference is a real change. Evidence of a change outranks evidence of equivalence.
+    /// Decides whether a difference is a real change.
     pub fn assess(&self, observation: &Observation) -> Assessment {
+        let assessment = self.assess_values(observation);
+
+        // The lines may be inside a string, or the type may matter there, as it does for a Service's `targetPort`.
+        let is_certain = assessment.really_changes == ReallyChanges::No;
+        if is_certain && self.has_hidden_parents && observation.context.path().has_hidden_parent() {
+            return Assessment::new(
+                ReallyChanges::ProbablyNot,
+                "The diff does not show what this key belongs to.",
+            );
+        }
+        assessment
+    }
+
+    /// Evidence of a change outranks evidence of equivalence.
+    fn assess_values(&self, observation: &Observation) -> Assessment {
         let Observation { context, class, cause, suggestion, is_masked } = *observation;
 
         // Ignoring a difference does not make the values equal.
@@ -179,7 +199,7 @@ impl Assessor {
         let has_known_unit = facts.iter().flat_map(|fact| &fact.normalizers).any(is_quantity);
         let contradicts_unit = has_known_unit && suggestion.cause != Cause::Empty;
 
-        if contradicts_unit || changes_embedded_content(suggestion) {
+        if contradicts_unit || changes_embedded_content(suggestion, self.is_planned) {
             ReallyChanges::Yes
         } else if suggestion.grade == Grade::Certain
             && suggestion.cause == Cause::Type
@@ -305,13 +325,17 @@ fn by_resemblance(context: &SiteContext) -> Option<Assessment> {
     Some(Assessment::new(ReallyChanges::Unknown, resemblance(&context.path(), &old, &new)?))
 }
 
-/// Whether a suggestion opens an embedded document and then hides more than the order of its lists.
-fn changes_embedded_content(suggestion: &RuleSuggestion) -> bool {
+/// Whether a suggestion opens an embedded document and then hides more than the order of its lists. Between two documents, the
+/// service may also have converted a scalar.
+fn changes_embedded_content(suggestion: &RuleSuggestion, is_planned: bool) -> bool {
     let opens = |word: &EqualityWord| word.reads_json() || *word == EqualityWord::Yaml;
+    let may_be_noise = |word: EqualityWord| {
+        let converts = cause::of_word(Word::Equality(word)) == Some(Cause::Type);
+        matches!(word, EqualityWord::Set | EqualityWord::Keyed) || (converts && !is_planned)
+    };
+
     let words = suggestion.rules.iter().flat_map(|rule| &rule.words).filter_map(|term| term.word.equality());
-    words
-        .skip_while(|word| !opens(word))
-        .any(|word| !opens(&word) && !matches!(word, EqualityWord::Set | EqualityWord::Keyed))
+    words.skip_while(|word| !opens(word)).any(|word| !opens(&word) && !may_be_noise(word))
 }
 
 /// Returns both values of an attribute, if they are known.

@@ -1,7 +1,8 @@
 //! Prepares input for the diff engine. `dispatch` chooses and runs one of the readers in `tools`, `sides` splits a document that
-//! holds two, and `align` gives two documents the same shape.
+//! holds two, `excerpt` reads parts of two, and `align` gives two documents the same shape.
 
 pub mod align;
 pub mod dispatch;
+pub mod excerpt;
 mod labeled;
 pub mod sides;

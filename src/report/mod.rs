@@ -11,6 +11,7 @@ mod changed_properties;
 mod coverage;
 mod diagnostics;
 mod differences;
+mod excerpt;
 mod explained_decision;
 mod findings;
 pub mod markers;

@@ -1,6 +1,7 @@
 //! Evaluates a pair of documents with its rules and optional inputs.
 
 use super::coverage::coverage;
+use super::excerpt::{excerpt_diagnostics, is_at_top_level, with_excerpt_metadata, with_excerpt_rules};
 use super::explained_decision::{DisplayContext, ExplainedDecision};
 use super::resource::{ReviewCache, ReviewedResource};
 use super::update_body::{self, UpdateMask, update_body};
@@ -101,20 +102,22 @@ impl ReviewedPair {
         let [old, new] = aligned.documents.clone();
         let documents = Documents { old, new, ..inputs.clone() };
 
+        let excerpt = inputs.excerpt.as_deref();
         let (marked, state_search) = marked_secrets(&inputs, &aligned, remote.is_some());
 
         let (in_force, manifest_note) = ignore_server_fields(
-            with_moved_rules(&rules.rules, &aligned, &marked),
+            with_excerpt_rules(with_moved_rules(&rules.rules, &aligned, &marked), excerpt),
             [&documents.old, &documents.new],
             remote.as_deref(),
         );
         let in_force =
             with_provider_rules(in_force, facts.as_mut(), &aligned, remote.as_deref(), &options, inference);
 
-        let plan_metadata = Rc::new(match remote {
+        let plan_metadata = match remote {
             Some(_) => PlanMetadata::default(),
             None => metadata_with_hidden_keys(&marked, &aligned),
-        });
+        };
+        let plan_metadata = Rc::new(with_excerpt_metadata(plan_metadata, excerpt, &aligned, &rules.rules));
         let decision =
             Rc::new(ResourceDecision::with_lists(&documents, in_force, options, plan_metadata, lists));
         let three_way = remote.map(|remote| ThreeWay::new(&documents, &decision, remote));
@@ -180,6 +183,7 @@ impl ReviewedPair {
     pub fn is_untyped(&self) -> bool {
         self.resource.decision().options.r#type.is_none()
             && self.aligned.stated.is_none()
+            && is_at_top_level(&self.inputs)
             && self.outcome.happens.is_none()
             && !self.resource.has_three_sides()
     }
@@ -240,6 +244,7 @@ impl ReviewedPair {
         let mut all = self.rules.diagnostics(decision.differences.rules(), &usage.unused, mistakes);
         all.extend(decision.diagnostics(documents, three_way, &usage.computed_and_set));
         all.extend(first_document_warning(documents));
+        all.extend(documents.excerpt.iter().flat_map(|excerpt| excerpt_diagnostics(excerpt)));
 
         let manifest_note = self.manifest_note.clone().map(|note| (Input::Old, note));
         for (input, note) in self.aligned.notes.iter().cloned().chain(manifest_note) {
@@ -275,7 +280,10 @@ impl ReviewedPair {
         }
 
         // A rule for a moved path applies through a copy, which has no span. Report neither of them.
-        if self.aligned.is_changed() {
+        if self.inputs.excerpt.is_some() {
+            // The omitted lines may have its key.
+            usage.unused.clear();
+        } else if self.aligned.is_changed() {
             usage
                 .unused
                 .retain(|rule| rule.span != Span::default() && self.aligned.moved(&rule.pattern).is_empty());
@@ -323,7 +331,7 @@ fn align_inputs(
     let mut aligned =
         AlignedPair::unchanged([Rc::clone(&inputs.old), Rc::clone(&inputs.new)], limits(options.limits));
     // Extra inputs refer to the original paths, which alignment would move.
-    let may_align = lists == ListMode::Shifts && !inputs.identical;
+    let may_align = lists == ListMode::Shifts && !inputs.identical && is_at_top_level(inputs);
     let facts = options
         .facts
         .as_ref()

@@ -230,6 +230,13 @@ impl Rules {
         self
     }
 
+    /// For a line diff: no wildcard matches a parent that it does not show.
+    #[must_use]
+    pub fn skipping_hidden_parents(mut self) -> Rules {
+        self.patterns.skips_hidden_parents = true;
+        self
+    }
+
     /// Appends provider facts. They rank below these rules even if their patterns are longer.
     #[must_use]
     pub fn with_facts(&self, source: &Rc<str>, facts: Vec<(Path, Vec<Term>)>) -> Rules {

@@ -168,6 +168,14 @@ words! { (test)
         NeverApplied = "never-applied",
         /// The facts cover only the metadata of this Kubernetes kind. The path is empty.
         NoSchema = "no-schema",
+        /// The new document has null where the old one has a value, which the service may have filled in.
+        NullInNew = "null-in-new",
+        /// Nothing differs but the order of keys, first in this object.
+        KeyOrder = "key-order",
+        /// The input shows only parts of the documents. The path is empty.
+        Excerpt = "excerpt",
+        /// Hunks of a line diff were not read. The path is empty, and the detail is their number.
+        UnreadHunks = "unread-hunks",
     }
 
     /// The change to one key of the new document.

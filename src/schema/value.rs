@@ -1,7 +1,7 @@
 //! Paths and values as a report shows them.
 
 use json_diff::kinds::{ChangeKind, Range, ValueType};
-use json_diff::path::{Literal, Path, Step};
+use json_diff::path::{HIDDEN_PARENT, Literal, Path, Step, is_hidden_parent};
 use json_diff::words;
 use serde::{Serialize, Serializer};
 #[cfg(test)]
@@ -57,6 +57,7 @@ pub fn steps(path: &Path) -> Vec<PathStep> {
 impl Serialize for PathStep {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match &self.0 {
+            Step::Key(key) if is_hidden_parent(key) => serializer.serialize_str(HIDDEN_PARENT),
             Step::Key(key) => serializer.serialize_str(key),
             Step::Index(index) => serialize_number(*index, serializer),
             Step::Match(members) => {

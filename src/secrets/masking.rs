@@ -29,6 +29,8 @@ pub struct Masking {
     /// Known secret values.
     texts: Rc<SecretTexts>,
     revealed: PatternSet,
+    /// The same as they are printed. That is the only way to name a path below a hidden parent.
+    revealed_texts: Vec<String>,
     /// Paths marked as sensitive by metadata outside the values.
     declared: PatternSet,
     /// The same paths for every index.
@@ -53,6 +55,7 @@ impl Masking {
             follows_moves: false,
             hidden: PatternSet::default(),
             r#type: r#type.to_owned(),
+            revealed_texts: reveal.to_vec(),
             revealed: reveal
                 .iter()
                 .filter_map(|path| Path::parse(path, PathSyntax::Own).ok())
@@ -217,7 +220,12 @@ impl Masking {
     }
 
     pub fn is_revealed(&self, context: &SiteContext) -> bool {
-        !self.revealed.is_empty() && self.revealed.cover(&context.path())
+        if self.revealed_texts.is_empty() {
+            return false;
+        }
+
+        let path = context.path();
+        self.revealed.cover(&path) || (path.has_hidden_parent() && self.revealed_texts.contains(&path.to_string()))
     }
 
     /// The same, ignoring `reveal`.

@@ -11,15 +11,20 @@ mod name;
 mod writer;
 pub mod yaml;
 
-pub use annotation::UNQUOTED;
+pub use annotation::{Annotations, UNQUOTED, have_conflict};
+pub use detect::is_yaml;
 pub use name::Syntax;
+pub use writer::{JsonWriter, point};
 
 use crate::diagnostics::first_of;
-use annotation::{Annotations, CLASS_KEY, have_conflict};
+use annotation::CLASS_KEY;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, Limits, ParseFailure, Source};
 use json_diff::pulumi_value;
-use writer::JsonWriter;
+use std::ops::Range;
+
+/// The key under which `...` among the members of an object is kept.
+pub const ELLIPSIS_KEY: &str = "...";
 
 /// Reads a document in any supported syntax. Unless it is JSON, its problems include a note that names the syntax.
 ///
@@ -27,6 +32,14 @@ use writer::JsonWriter;
 /// The first syntax error, or the limit that was exceeded.
 pub fn read(bytes: Vec<u8>, limits: Limits) -> Result<Document, ParseFailure> {
     pulumi_value::read(bytes, limits).or_else(|failure| recover(failure, limits))
+}
+
+/// Like [`read`], for decoded text.
+///
+/// # Errors
+/// As [`read`].
+pub fn read_source(source: &Source, limits: Limits) -> Result<Document, ParseFailure> {
+    pulumi_value::read_part(source, source.whole(), limits).or_else(|failure| recover(failure, limits))
 }
 
 /// Continues [`read`] after the JSON parser has failed.
@@ -97,6 +110,11 @@ fn content(source: &Source) -> (&str, Option<&str>, u32) {
 /// The content of the one code block that makes up a text, or else the text itself.
 pub fn without_fence(text: &str) -> &str {
     detect::fence(text).map_or(text, |fence| fence.content)
+}
+
+/// The range of that content.
+pub fn fenced_range(text: &str) -> Range<usize> {
+    detect::fence(text).map_or(0..text.len(), |fence| fence.offset..fence.offset + fence.content.len())
 }
 
 /// Whether a document has placeholders such as `[Object]`.

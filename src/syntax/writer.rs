@@ -1,7 +1,8 @@
 //! Collects generated JSON together with its source map.
 
-use json_diff::diagnostic::{Problem, Span};
-use json_diff::json::MappedOffset;
+use json_diff::diagnostic::{Code, Problem, Span};
+use json_diff::json::{MappedOffset, push_quoted};
+use json_diff::pulumi_value::OMITTED;
 
 #[derive(Debug, Default)]
 pub struct JsonWriter {
@@ -21,6 +22,27 @@ impl JsonWriter {
     /// The span from `start` to the current end.
     pub fn span_from(&self, start: usize) -> Span {
         Span { start: start as u32, end: self.json.len() as u32 }
+    }
+
+    /// Writes a value that equals nothing, in place of a placeholder.
+    pub fn push_omitted(&mut self, advice: &str) {
+        let start = self.json.len();
+        push_quoted(&mut self.json, OMITTED);
+
+        let message = "this value is abbreviated or has no JSON form, so it cannot be compared";
+        let problem = Problem::new(Code::ValueOmitted, message, self.span_from(start));
+        self.warnings.push(if self.warnings.is_empty() { problem.with_note(advice) } else { problem });
+    }
+
+    /// Warns that the type of the YAML value from `start` on depends on the parser.
+    pub fn warn_of_ambiguity(&mut self, start: usize) {
+        let message =
+            "this unquoted value is read as a string, but some YAML parsers read it as a boolean or a number";
+        self.warnings.push(Problem::new(Code::YamlAmbiguous, message, self.span_from(start)));
+    }
+
+    pub fn is_ambiguous(&self) -> bool {
+        self.warnings.iter().any(|warning| warning.code == Code::YamlAmbiguous)
     }
 
     pub fn truncate(&mut self, length: usize) {

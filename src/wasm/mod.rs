@@ -80,6 +80,36 @@ impl ComparisonHandle {
         ))
     }
 
+    /// See [`api::Comparison::of_pasted`].
+    #[wasm_bindgen(js_name = ofPasted)]
+    pub fn of_pasted(
+        old: u32,
+        new: u32,
+        rules: u32,
+        provider_diff: u32,
+        update_outputs: u32,
+        remote: u32,
+        options: Option<Object>,
+    ) -> ComparisonHandle {
+        let extra = extra_inputs([rules, provider_diff, update_outputs, remote]);
+        ComparisonHandle(api::Comparison::of_pasted([old, new].map(take), extra, self::options(options)))
+    }
+
+    /// See [`api::Comparison::of_diff`]. The text must pass [`is_diff`].
+    #[wasm_bindgen(js_name = ofDiff)]
+    pub fn of_diff(
+        text: u32,
+        rules: u32,
+        provider_diff: u32,
+        update_outputs: u32,
+        remote: u32,
+        options: Option<Object>,
+    ) -> ComparisonHandle {
+        let extra = extra_inputs([rules, provider_diff, update_outputs, remote]);
+        let comparison = api::Comparison::of_diff(take(text), extra, self::options(options));
+        ComparisonHandle(comparison.expect_throw("not a diff"))
+    }
+
     /// See [`api::Comparison::review`].
     pub fn review(plan: u32, rules: u32, options: Option<Object>) -> ComparisonHandle {
         let rules = optional(rules);
@@ -334,6 +364,12 @@ impl ComparisonHandle {
 #[wasm_bindgen]
 pub fn detect(text: u32) -> Answer {
     to_js(&api::detect(take(text)))
+}
+
+/// See [`api::is_diff`].
+#[wasm_bindgen(js_name = isDiff)]
+pub fn is_diff(text: u32) -> bool {
+    api::is_diff(take(text))
 }
 
 /// See [`api::split_sides`].

@@ -112,7 +112,7 @@ test.each([
 test("a mismatch inside JSON has its inner path, unless the string is secret", () => {
   const pair = [{ spec: '{"port":80}' }, { spec: '{"port":"80"}' }] as const;
   expect(compare(...pair)).toMatchObject({
-    reallyChanges: "yes",
+    reallyChanges: "unknown",
     conclusion: { reasons: [{ kind: "embedded-mismatch", path: "spec.port", detail: "number to string" }] },
   });
   expect(compare(...pair, { rules: { "*": { spec: "secret" } } }).conclusion.reasons).toEqual([]);

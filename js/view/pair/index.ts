@@ -15,6 +15,7 @@ import {
   engineKeys,
   isUnaligned,
   ONLY_IN_NEW_LABEL,
+  possiblyFilledIn,
   possiblyWriteOnly,
 } from "../../model/conclusion.js";
 import {
@@ -30,7 +31,7 @@ import { openRows } from "../../model/open-keys.js";
 import type { ComparedResource, PlainReport, Resource } from "../../model/report.js";
 import { resourcesOf, spellingsOf } from "../../model/resources.js";
 import { rowsByDifference, rowsOf } from "../../model/rows.js";
-import { withWildcards } from "../../text/path-syntax.js";
+import { hasHiddenParent, withWildcards } from "../../text/path-syntax.js";
 import { pluralize } from "../../text/strings.js";
 import { diagnosticRows } from "../diagnostics.js";
 import { limitOf } from "../limits.js";
@@ -85,6 +86,7 @@ function comparisonView(resource: Resource, report: PlainReport, options: ViewOp
 
   const removed = settledRemovals(resource);
   const onlyInNew = possiblyWriteOnly(conclusion);
+  const nullInNew = possiblyFilledIn(conclusion);
   const { expected, inferred, tool } = conclusion;
   const ofEngine = engineKeys(conclusion);
   const rejected = new Set(expected.verdict === "rejected" ? expected.paths : []);
@@ -100,7 +102,9 @@ function comparisonView(resource: Resource, report: PlainReport, options: ViewOp
     // The conversion of an edited value is for the user's own provider.
     const isConvertedByTool = tool !== null && source !== undefined && isEditedMismatch(source);
     const suggested = omitsSuggestion(row) || isConvertedByTool ? [] : suggestionText(source);
-    return suggested.length === 0 && onlyInNew.has(row.path) ? writeOnlyText(row) : suggested;
+    if (suggested.length > 0) return suggested;
+    if (onlyInNew.has(row.path)) return writeOnlyText(row);
+    return nullInNew.has(row.path) ? filledInText(row) : [];
   };
 
   const printed = new Set<string>();
@@ -146,6 +150,9 @@ function once(suggestion: RichText, printed: Set<string>): RichText {
 const writeOnlyText = ({ path }: DiffRow): RichText =>
   rich`If the service never returns it: ${code(`${JSON.stringify(withWildcards(path))}: "write-only"`)}. Edits are then missed unless the provider stores this input.`;
 
+const filledInText = ({ path }: DiffRow): RichText =>
+  rich`If the service fills in a null: ${code(`${JSON.stringify(withWildcards(path))}: ["optional", "computed"]`)}. Clearing this value then goes unnoticed.`;
+
 function threeWayOf(finding: Finding | undefined, options: ViewOptions): PairAttribute["threeWay"] {
   if (finding?.action == null) return null;
   const { action, reason, remote } = finding;
@@ -177,12 +184,18 @@ function suggestionText(difference: Difference | undefined): RichText {
   if (!isConditional && diagnosis.reallyChanges === "yes") return [];
 
   const ruleText = ({ path, rule, sameIf }: InnerRule) =>
-    rich`${code(`${JSON.stringify(path)}: ${JSON.stringify(rule.length === 1 ? rule[0] : rule)}`)}${isConditional && sameIf !== null ? fromMarkup(` (only if ${sameIf})`) : ""}`;
+    rich`${code(writtenRule(path, rule))}${isConditional && sameIf !== null ? fromMarkup(` (only if ${sameIf})`) : ""}`;
   // A later rule for the same path includes the earlier one.
   const byPath = new Map([suggestion, ...inside].map((rule) => [rule.path, rule]));
   const rules = joinRich([...byPath.values()].map(ruleText), " and ");
   const rest = left === 0 ? "" : `, which leaves ${pluralize(left, "real difference")}`;
   return rich`${suggestionLabel(difference, suggestion)}: ${rules}${rest}`;
+}
+
+/** The path of a key below a hidden parent is not known, so only its keywords are suggested. */
+function writtenRule(path: string, rule: readonly string[]): string {
+  const keywords = JSON.stringify(rule.length === 1 ? rule[0] : rule);
+  return hasHiddenParent(path) ? keywords : `${JSON.stringify(path)}: ${keywords}`;
 }
 
 function suggestionLabel(difference: Difference, { grade, left }: Suggestion): string {

@@ -21,7 +21,8 @@ const MAX_DEPTH: usize = 200;
 pub fn apply(documents: &Documents, edits: &PathEdits) -> Option<String> {
     let is_lossy = |document: &Document| syntax::has_omissions(document) || syntax::has_annotations(document);
     let is_too_deep = edits.keys().any(|path| path.0.len() > MAX_DEPTH);
-    if edits.is_empty() || is_too_deep || is_lossy(&documents.old) || is_lossy(&documents.new) {
+    let is_partial = documents.excerpt.is_some() || is_lossy(&documents.old) || is_lossy(&documents.new);
+    if edits.is_empty() || is_too_deep || is_partial {
         return None;
     }
     let (root, source) = (Cursor::root(&documents.new), documents.new.source());

@@ -199,10 +199,19 @@ impl EditedValue<'_, '_> {
         if self.has_open_key() || self.parts.iter().any(|part| part.is_unmatched) {
             return None;
         }
+        if differences.reviewed.documents.excerpt.is_some() && self.may_be_cut() {
+            return None;
+        }
         if self.parts.iter().all(|part| is_noise(differences, part)) || self.is_blank_computed() {
             return Some(FixWhen::Recommended);
         }
         (self.forces() && self.can_revert(differences)).then_some(FixWhen::IfUnintended)
+    }
+
+    /// An excerpt may show only a part of a list, an object or a multi-line string.
+    fn may_be_cut(&self) -> bool {
+        let old = self.context.old.map(|old| Cursor::at(self.context.documents.old, old));
+        old.is_some_and(|old| old.is_container() || old.json().contains("\\n"))
     }
 
     /// Copying such a key to New can cause the replacement that the fix is to avoid, as with a generated name.

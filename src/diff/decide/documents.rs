@@ -1,5 +1,6 @@
 //! The input documents of a decision.
 
+use crate::input::excerpt::Excerpt;
 use crate::model::{Gaps, ResourceSide};
 use crate::schema::{Action, LimitOptions};
 use json_diff::diff::DocumentRefs;
@@ -18,11 +19,21 @@ pub struct Documents {
     pub update_outputs: Option<Rc<Document>>,
     /// `None` if the input has all values.
     pub gaps: Option<Rc<Gaps>>,
+    /// Set if two documents are only parts of a resource.
+    pub excerpt: Option<Rc<Excerpt>>,
 }
 
 impl Documents {
     pub fn new(old: Rc<Document>, new: Rc<Document>) -> Documents {
-        Documents { old, new, identical: false, are_objects: [false; 2], update_outputs: None, gaps: None }
+        Documents {
+            old,
+            new,
+            identical: false,
+            are_objects: [false; 2],
+            update_outputs: None,
+            gaps: None,
+            excerpt: None,
+        }
     }
 
     pub fn old_side(&self) -> ResourceSide<'_> {

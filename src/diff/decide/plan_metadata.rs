@@ -55,6 +55,8 @@ pub struct PlanMetadata {
     pub counts_removed_keys: bool,
     /// The input omits unchanged attributes, so a missing attribute may be set.
     pub has_elided_values: bool,
+    /// The input is a line diff that does not show the parents of some keys.
+    pub has_hidden_parents: bool,
 }
 
 /// The meaning of the new document.

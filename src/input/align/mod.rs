@@ -83,7 +83,9 @@ impl AlignedPair {
         }
 
         // Bring both documents to the level of the resource's attributes.
-        self.unwrap();
+        if self.unwrap_crossplane().is_none() {
+            self.unwrap();
+        }
         let mut applied = AppliedFacts::find(lookup, self.stated.as_ref(), given);
         let is_wrapped_alike = self.stated.is_some() && self.moves.is_empty();
         if !is_wrapped_alike {

@@ -106,6 +106,31 @@ impl AlignedPair {
         }
     }
 
+    /// Compares the state that Crossplane observed, `status.atProvider`, with the desired one, `spec.forProvider`. No general rule
+    /// unwraps both sides, because it would equate `allow` with `deny`. Returns `None` for other documents.
+    pub(super) fn unwrap_crossplane(&mut self) -> Option<()> {
+        const OBSERVED: [&str; 2] = ["status", "atProvider"];
+        const DESIRED: [&str; 2] = ["spec", "forProvider"];
+
+        let documents = self.documents.clone();
+        let roots = documents.each_ref().map(|document| Cursor::root(document));
+        let object_at = |side: usize, keys: [&str; 2]| {
+            let value = roots[side].get(keys[0])?.get(keys[1]).filter(|value| value.is_map() && value.length() > 0)?;
+            let path = Path(keys.iter().map(|key| Step::Key((*key).to_owned())).collect());
+            Some(NestedObject { side, path, value, shared: BTreeMap::new(), is_tainted: false })
+        };
+
+        let objects = [object_at(OLD, OBSERVED)?, object_at(NEW, DESIRED)?];
+        if roots[OLD].get(DESIRED[0]).is_some_and(|spec| spec.has(DESIRED[1])) {
+            return None;
+        }
+        for object in &objects {
+            self.lift(roots[object.side], object, &BTreeMap::new())?;
+        }
+        self.stated = None;
+        Some(())
+    }
+
     /// Reduces a document to a nested object, and to the top-level keys that the other document has and that object lacks.
     fn lift(&mut self, root: Cursor, object: &NestedObject, other: &FoldedMembers) -> Option<()> {
         let NestedObject { side, path, value, shared, .. } = object;

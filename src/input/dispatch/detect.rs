@@ -60,12 +60,23 @@ pub fn is_plan(document: &Document) -> bool {
 
 /// The error for input without any recognized document.
 pub fn refusal(text: &str) -> Problem {
-    let (code, message) = match text_hint(text) {
-        Some(hint) => return hint.problem(None),
-        None if text.trim().is_empty() => (Code::Empty, "expected a plan, but the input is empty"),
-        None => (Code::PlanUnknown, "unrecognized plan format"),
+    if let Some(hint) = text_hint(text) {
+        return hint.problem(None);
+    }
+
+    let problem = if text.trim().is_empty() {
+        Problem::new(Code::Empty, "expected a plan, but the input is empty", None)
+    } else {
+        Problem::new(Code::PlanUnknown, "unrecognized plan format", None)
+            .with_note("This is not a plan, or a diff of JSON or YAML. Pass the old and the new document.")
     };
-    Problem::new(code, message, None).with_note(supported_formats())
+    problem.with_note(supported_formats())
+}
+
+/// The CLI and the page go on to read the diff, unless it is one of several inputs.
+pub fn line_diff_refusal() -> Problem {
+    Problem::new(Code::PlanUnknown, "expected a plan, but found a line diff", None)
+        .with_note("Pass it alone to the CLI or the page, or compare the old and the new document.")
 }
 
 /// Finds plans nested at most `depth` levels deep, as in `{"plan": ...}` or a policy test's mock.

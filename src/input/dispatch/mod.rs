@@ -18,6 +18,7 @@ pub use detect::{is_plan, may_hold_many};
 pub use rule_files::{ReadFile, RuleFileFormat, read_rules};
 pub use text::ReadOptions;
 
+use super::excerpt::outranks_plan_fragment;
 use crate::model::{ComparedSides, Plan, Segment, ToolProfile};
 use crate::schema::{Confidence, DetectedFormat, Format, Severity};
 use crate::syntax::cursor::{Cursor, documents};
@@ -190,6 +191,9 @@ pub fn detect(bytes: Vec<u8>) -> DetectedFormat {
     }
 
     let text = (!is_plain_json(&extracted)).then(|| source.text());
+    if text.is_some_and(outranks_plan_fragment) {
+        return unknown();
+    }
     if let Some(plan) = text.and_then(|text| read_any_text(text, ReadOptions::default())) {
         known(plan.format, Confidence::Likely)
     } else if let Some((hint, _)) = first_hint(&unwrapped) {
@@ -215,6 +219,9 @@ fn decoded(bytes: Vec<u8>, limits: Limits) -> Result<DecodedInput, ParseFailure>
 
 /// Tries the text readers, or explains why the input is unsupported.
 fn without_documents(extracted: ExtractedDocuments, options: ReadOptions) -> Result<Plan, ParseFailure> {
+    if outranks_plan_fragment(extracted.source.text()) {
+        return Err(ParseFailure::new(extracted.source, detect::line_diff_refusal()));
+    }
     if let Some(plan) = lone_change::read(&extracted, options.limits) {
         return Ok(plan);
     }

@@ -4,12 +4,12 @@
 
 pub mod tokens;
 
+use super::ELLIPSIS_KEY;
 use super::annotation::{Annotations, CLASS_KEY};
 use super::name::Syntax;
 use super::writer::{JsonWriter, point};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{is_number, push_quoted};
-use json_diff::pulumi_value::OMITTED;
 
 /// Bounds recursion.
 const MAX_DEPTH: u32 = 200;
@@ -154,7 +154,8 @@ impl<'t> LiteralParser<'t> {
     fn member(&mut self) -> Result<(), Problem> {
         if tokens::ellipsis_length(self.peek()).is_some() {
             self.out.separate();
-            self.out.json.push_str("\"...\":");
+            push_quoted(&mut self.out.json, ELLIPSIS_KEY);
+            self.out.json.push(':');
             return self.value();
         }
 
@@ -281,16 +282,8 @@ impl<'t> LiteralParser<'t> {
 
     /// Consumes a placeholder and writes a value that equals nothing.
     fn omit(&mut self, length: usize) {
-        let start = self.out.json.len();
-        push_quoted(&mut self.out.json, OMITTED);
+        self.out.push_omitted("Print the document with `JSON.stringify(value)` or `json.dumps(value)`.");
         self.advance(length, Syntax::Abbreviated);
-        let message = "this value is abbreviated or has no JSON form, so it cannot be compared";
-        let mut problem = Problem::new(Code::ValueOmitted, message, self.out.span_from(start));
-        if self.out.warnings.is_empty() {
-            problem =
-                problem.with_note("Print the document with `JSON.stringify(value)` or `json.dumps(value)`.");
-        }
-        self.out.warnings.push(problem);
     }
 
     fn rest(&self) -> &'t str {

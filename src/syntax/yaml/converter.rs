@@ -158,6 +158,8 @@ impl YamlConverter<'_> {
         let start = self.begin_node(anchor, custom_tag)?;
         if !infers_type || is_file_key {
             self.write_scalar(content, PlainScalar::String);
+        } else if is_file && matches!(content, "..." | "…") {
+            self.out.push_omitted("Pass the whole document, or quote the dots if they are the value.");
         } else if matches!(self.mode, YamlMode::File(Annotations::Keep)) && is_ambiguous(content) {
             self.write_ambiguous(&[content, UNQUOTED].concat());
         } else {
@@ -181,9 +183,7 @@ impl YamlConverter<'_> {
     fn write_ambiguous(&mut self, content: &str) {
         let start = self.out.json.len();
         json::push_quoted(&mut self.out.json, content);
-        let message =
-            "this unquoted value is read as a string, but some YAML parsers read it as a boolean or a number";
-        self.out.warnings.push(Problem::new(Code::YamlAmbiguous, message, self.out.span_from(start)));
+        self.out.warn_of_ambiguity(start);
     }
 
     fn alias(&mut self, anchor: usize) -> Result<(), Problem> {

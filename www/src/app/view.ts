@@ -101,7 +101,7 @@ function isShownAtInput({ host, analysis }: App, problem: Problem): boolean {
 
 /** The reason that two documents have no result yet. */
 function waitingMessage({ host, analysis, input }: App): string | undefined {
-  if (input.isPlan || analysis.isSaved) return undefined;
+  if (input.isPlan || analysis.isSaved || input.showsDiff) return undefined;
   const missing = SIDES.find((side) => isEmpty(host[side]));
   if (missing === undefined && analysis.result !== undefined) return undefined;
   const invalid = SIDES.find((side) => input.errorAt(side));

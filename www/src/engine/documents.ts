@@ -1,7 +1,6 @@
 // Chooses the analysis for the input. Runs in a worker.
 
 import {
-  compare,
   comparePlans,
   type Diagnostic,
   detect,
@@ -13,6 +12,7 @@ import {
   reviewTemplates,
 } from "whyreplace";
 import { isOfTool } from "#package/api/compare-plans.js";
+import { compareDiff, comparePasted, isDiff } from "#package/api/pasted.js";
 import { areComparable } from "#package/model/compared-plans.js";
 import type { Report } from "#package/model/report.js";
 import { isPlan } from "#package/model/resources.js";
@@ -30,6 +30,7 @@ import { type Content, isEmpty, readSource, type Source, textOf } from "./source
 export type Sources = Record<Side, Source> & { plan: Source | File[] };
 export type InputContents =
   | Record<Side, Content>
+  | { diff: Content }
   | { plan: Content }
   | { stacks: { name: string; input: Content }[] };
 type Analyzed = { report: Report } & Pick<Result, "sincePrevious">;
@@ -52,9 +53,11 @@ export async function readDocuments({ old, new: now, plan }: Sources): Promise<I
     return { stacks };
   }
   if (!isEmpty(plan)) return { plan: await readSource(plan) };
+
   // An empty side is read as null, so that errors in the other side are reported.
   const side = (source: Source) => (isEmpty(source) ? "null" : readSource(source));
-  return { old: await side(old), new: await side(now) };
+  const sides = { old: await side(old), new: await side(now) };
+  return isEmpty(now) && isDiff(sides.old) ? { diff: sides.old } : sides;
 }
 
 /** Includes plans that are recognized but not readable, such as binary ones, whose error names the command to run. */
@@ -76,6 +79,8 @@ export function analyze(
   const options = planOptions(settings);
   if ("stacks" in documents) return { report: reviewStacks(documents.stacks, options) };
 
+  if ("diff" in documents) return { report: compareDiff(documents.diff, pairOptions(settings)) };
+
   if ("plan" in documents) {
     const report = withKeptSecrets(review(documents.plan, options));
     if (!previous || !isPlan(previous) || previous.resources.length > MAX_PREVIOUS_RESOURCES)
@@ -95,7 +100,7 @@ export function analyze(
   const arePlans = [old, now].sort((a, b) => a.length - b.length).every(isPlanInput);
   return (
     (arePlans && analyzePlans(review(old, options), review(now, options))) || {
-      report: compare(old, now, pairOptions(settings)),
+      report: comparePasted(old, now, pairOptions(settings)),
     }
   );
 }

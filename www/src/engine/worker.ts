@@ -1,5 +1,6 @@
 // The worker holds the documents and the report. The page requests only the parts that it displays.
 
+import { isDiff } from "#package/api/pasted.js";
 import { call, instantiateFrom, start } from "#package/bridge/module.js";
 import { type BothSides, splitSides } from "#package/bridge/sides.js";
 import { topLevelKeysOf } from "#package/bridge/source.js";
@@ -31,8 +32,8 @@ export type Reply = { id: number } & ({ result: unknown } | { error: string; isF
 export interface Progress {
   totals: string | undefined;
 }
-/** A plan, one of two documents, or a document that holds both. */
-export type InputKind = "plan" | "document" | BothSides;
+/** A plan, one of two documents, a diff of two, or a document that holds both. */
+export type InputKind = "plan" | "document" | "diff" | BothSides;
 /** A saved report has no `rules`. */
 export type AnalysisReply = Result & { rules: ParsedRules | null };
 
@@ -48,7 +49,8 @@ const METHODS = {
   },
   async classify(source: Source): Promise<InputKind> {
     const content = await readSource(source);
-    return isPlanInput(content) ? "plan" : (splitSides(content) ?? "document");
+    if (isPlanInput(content)) return "plan";
+    return splitSides(content) ?? (isDiff(content) ? "diff" : "document");
   },
   async read(sources: Sources): Promise<{ needsSchemas: boolean }> {
     documents = await readDocuments(sources);
@@ -120,14 +122,18 @@ function closeSession(): void {
 
 function withFacts(settings: Settings): Settings {
   if (facts) return { ...settings, facts };
-  return "old" in documents && isCustomType(settings.type) ? { ...settings, facts: EMPTY_FACTS } : settings;
+  const isPair = "old" in documents || "diff" in documents;
+  return isPair && isCustomType(settings.type) ? { ...settings, facts: EMPTY_FACTS } : settings;
 }
 
 function outcome(selection: Selection): AnalysisReply {
   const { report, presenter, diagnostics, settings, fallbackRules } = current();
   const result = presenter.result(selection);
   if (result.pair && !isPlan(report)) result.pair.topLevel = topLevelKeysOf(report);
-  const problems = withExcerpts(diagnostics, { ...documents, rules: settings.rules });
+  if (result.pair) result.pair.isDiff = "diff" in documents;
+
+  const contents = "diff" in documents ? { old: documents.diff } : documents;
+  const problems = withExcerpts(diagnostics, { ...contents, rules: settings.rules });
   const lacksFacts = facts === null && needsFacts(report, settings);
   return { ...result, problems, fallbackRules, lacksFacts, sincePrevious, rules: rulesFor(result.detail) };
 }

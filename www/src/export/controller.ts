@@ -45,7 +45,8 @@ export class ExportController {
   get kinds(): readonly ExportKind[] {
     const { isSaved, result } = this.context.analysis;
     if (isSaved) return ["markdown", "report"];
-    return [...(result?.pair ? (["typescript", "python"] as const) : []), "markdown", "rules", "report"];
+    const generatesCode = result?.pair && !result.pair.isExcerpt;
+    return [...(generatesCode ? (["typescript", "python"] as const) : []), "markdown", "rules", "report"];
   }
 
   /** Opens the dialog, or changes its format. */

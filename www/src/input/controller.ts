@@ -144,6 +144,12 @@ export class InputController {
     return !this.isPlan && Boolean(analysis.result?.plan) && SIDES.every(isReadable);
   }
 
+  /** Whether the result is that of a diff in the Old editor. */
+  get showsDiff(): boolean {
+    const { host, analysis } = this.context;
+    return isEmpty(host.new) && !analysis.isStale && analysis.result?.pair?.isDiff === true;
+  }
+
   get showsEditors(): boolean {
     return this.panels.documents && !(this.#mayCollapse && this.comparesPlans);
   }

@@ -3,7 +3,7 @@ import type { Input, Position } from "whyreplace";
 import { editor, editorAt } from "../editor/directive.js";
 import type { EditorOptions, Mark, TextField } from "../editor/types.js";
 import { hasInput, type Inputs } from "../engine/inputs.js";
-import { PAGE_SIZE, type QuestionKey } from "../report/types.js";
+import { PAGE_SIZE, type QuestionKey, SIDES } from "../report/types.js";
 import { rowLabel, symbolOf, toneOf } from "../table/diagnosis.js";
 import { INPUT_NAME, problemView } from "../ui/diagnostics.js";
 import { button } from "../ui/fields.js";
@@ -86,12 +86,15 @@ function marksOf({ context: { analysis, navigation } }: InputController, id: Inp
   const { result, isStale, isPending } = analysis;
   if (isStale || !result?.pair || (id !== "old" && id !== "new" && id !== "remote")) return [];
   if (isPending) return undefined;
+  if (result.pair.isDiff && id === "new") return [];
 
+  // The lines of both sides of a diff are in the Old editor.
+  const sides = result.pair.isDiff && id === "old" ? SIDES : [id];
   const ofRows = result.detail?.rows.items.flatMap((row) => {
     const { path } = row;
-    const range = row[id]?.range;
     const mark = { path, tone: `${toneOf(row)} ${symbolOf(row)}`, isLinked: path === navigation.linkedPath };
-    return range && row.group === null ? { ...mark, range, title: `${path}: ${rowLabel(row)}` } : [];
+    const ranges = row.group === null ? sides.flatMap((side) => row[side]?.range ?? []) : [];
+    return ranges.map((range) => ({ ...mark, range, title: `${path}: ${rowLabel(row)}` }));
   });
   const ofQuestion = id === "old" ? result.pair.question.flatMap(questionMarks).slice(0, PAGE_SIZE) : [];
   return [...(ofRows ?? []), ...ofQuestion];

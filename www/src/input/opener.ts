@@ -60,24 +60,33 @@ export class Opener {
     if (leavesExample) target.leaveExample({ [side]: host[side] });
 
     const isWhole = replacesField(field, text);
+    const followsDiff = side === "new" && analysis.result?.pair?.isDiff === true;
     this.#track(async () => {
       const kind = await analysis.classify(text);
       if (kind === "plan") {
         target.setPlan(text);
         target.set({ [side]: previous });
-      } else if (isWhole && typeof kind === "object") this.#setSides(kind);
-      else if (isWhole) this.target.onReplaced(side);
+      } else if (kind === "diff") this.#setDiff(text);
+      else if (isWhole && typeof kind === "object") this.#setSides(kind);
+      else if (isWhole) {
+        if (followsDiff) target.set({ old: "" });
+        target.onReplaced(side);
+      }
     });
     return false;
   }
 
-  /** Opens a plan, one of two documents, or a document that holds both. */
+  /** Opens a plan, one of two documents, or an input that holds both. */
   open(source: Source, side?: Side): void {
     this.#track(async () => {
       const kind = await this.context.analysis.classify(source);
       if (kind === "plan") this.#openPlan(source);
       else if (kind === "document") await this.#openDocument(source, side);
-      else if (kind !== undefined) {
+      else if (kind === "diff") {
+        const diff = await editableSource(source);
+        this.#openPlan("");
+        this.#setDiff(diff);
+      } else if (kind !== undefined) {
         this.#openPlan("");
         this.#setSides(kind);
       }
@@ -114,6 +123,12 @@ export class Opener {
     });
   }
 
+  /** A diff stays as it was pasted, in the Old editor. */
+  #setDiff(diff: Source): void {
+    this.target.onReplaced(...SIDES);
+    this.target.set({ old: diff, new: "" });
+  }
+
   #openPlan(plan: Source): void {
     this.target.record();
     this.target.setPlan(plan);
@@ -132,15 +147,15 @@ export class Opener {
     const { context, target } = this;
     const { host, analysis, announcer } = context;
     const document = await editableSource(source);
-    const followsPlan = !isEmpty(host.plan);
+    const startsPair = !isEmpty(host.plan) || analysis.result?.pair?.isDiff === true;
     target.record();
-    if (followsPlan) target.set({ old: "", new: "" });
+    if (startsPair) target.set({ old: "", new: "" });
     target.setPlan("");
     const named = source instanceof File ? sideNamed(source.name) : undefined;
     const free = SIDES.find((side) => isEmpty(host[side])) ?? SIDES.find((side) => analysis.errorIn(side));
     const chosen = side ?? named ?? free;
     target.set(chosen === undefined ? { old: document, new: "" } : { [chosen]: document });
-    this.target.onReplaced(...(chosen === undefined || followsPlan ? SIDES : [chosen]));
+    this.target.onReplaced(...(chosen === undefined || startsPair ? SIDES : [chosen]));
     if (side === undefined) announcer.announce(`Opened as ${INPUT_NAME[chosen ?? "old"]}`);
   }
 }

@@ -16,7 +16,11 @@ import { optionsInForce } from "./in-force.js";
 import { optionsView } from "./options.js";
 import { formatted, isMinified } from "./paste.js";
 
-const PLACEHOLDER = { old: "Paste the old JSON or YAML, or drop a file", new: "Paste the new JSON or YAML" };
+const PLACEHOLDER = {
+  old: "Paste the old JSON or YAML, or a line diff such as kubectl diff",
+  new: "Paste the new JSON or YAML, or a line diff",
+};
+const BESIDE_DIFF = "The diff in Old has both sides";
 
 const COMMANDS = `The output of any of these commands:
 terraform plan
@@ -165,7 +169,8 @@ function planError({ context }: InputController): View {
 function paneView(input: InputController, side: Side): View {
   const { host } = input.context;
   const text = isEditable(host[side]) ? String(host[side]) : undefined;
-  const field = { placeholder: PLACEHOLDER[side], toInputs: (text: string) => ({ [side]: text }) };
+  const placeholder = input.showsDiff ? BESIDE_DIFF : PLACEHOLDER[side];
+  const field = { placeholder, toInputs: (text: string) => ({ [side]: text }) };
   const format = () => {
     input.edit({ [side]: formatted(text ?? "") });
     input.focusField(side);

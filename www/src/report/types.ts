@@ -91,6 +91,8 @@ export interface Row extends Omit<Finding, Column>, Record<Column, Value | null>
   isOrdinary?: boolean;
   /** Whether only New has the key, and the service may never return it. */
   isOnlyInNew?: boolean;
+  /** Whether the service may have filled in a value that is null in New. */
+  isNullInNew?: boolean;
   /** Whether the row only says that a list is in another order, because its elements have rows of their own. */
   isOrderOnly?: boolean;
   lines?: DiffLine[] | null | undefined;
@@ -157,6 +159,10 @@ export interface PairResult extends PairVerdict, PairSummary {
   isCustom: boolean;
   /** Whether the fix has edits that can be applied to New. */
   canCorrect: boolean;
+  /** Whether the input shows only parts of the documents. No code is generated from those. */
+  isExcerpt: boolean;
+  /** Whether the Old editor holds both sides. */
+  isDiff?: boolean;
   /** A saved report lacks them. */
   topLevel?: PairKeys;
 }

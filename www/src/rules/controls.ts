@@ -4,6 +4,7 @@ import { html } from "lit";
 import { live } from "lit/directives/live.js";
 import type { Family, InnerRule, Suggestion } from "whyreplace";
 import { CATALOGUE } from "whyreplace/catalogue";
+import { hasHiddenParent } from "#package/text/path-syntax.js";
 import { textFor } from "#package/text/strings.js";
 import type { RuleEdit } from "../engine/rule-edits.js";
 import type { Row } from "../report/types.js";
@@ -26,6 +27,10 @@ export const editButton = (
 
 export function ruleControls(rules: RuleEditor, row: Row): View {
   const { path, settledBy, suggestion } = row;
+  // No rule can name a key whose parent is hidden.
+  if (hasHiddenParent(path))
+    return suggestion && html`<p class="note">Suggested keyword: ${code(suggestion.rule.join(", "))}</p>`;
+
   const isEqualByRule = row.class === "spurious" && settledBy?.kind === "rule";
   const choices = html`<div class="choices">
     ${keywordSelect(rules, answerPath(row), "On change", ["cost", "scope"], row.forcesReplace)}
@@ -105,7 +110,7 @@ export function equalityControls(rules: RuleEditor, { path, suggestion, class: k
     );
     return html`<small class="rule">${userText(keywords.join(", "))} · ${undo}</small>`;
   }
-  if (kind !== "real" || suggestion === null) return null;
+  if (kind !== "real" || suggestion === null || hasHiddenParent(path)) return null;
 
   const label = suggestion.left > 0 ? "Normalize" : "Treat as equal";
   return editButton(rules, { suggestions: [suggestion] }, label, `: ${path}`);

@@ -19,10 +19,11 @@ export async function toggleRow({ table, announcer, navigation }: Context, { pat
 }
 
 /** Selects a row's value in New, or in Old if only that has it. */
-export async function showInEditor({ navigation }: Context, row: Row): Promise<void> {
+export async function showInEditor({ analysis, navigation }: Context, row: Row): Promise<void> {
   const side = row.new?.range ? "new" : "old";
   const range = row[side]?.range;
-  if (range) editorAt(await navigation.find(`#${side}-field`))?.select(range);
+  const field = analysis.result?.pair?.isDiff ? "old" : side;
+  if (range) editorAt(await navigation.find(`#${field}-field`))?.select(range);
 }
 
 export async function showMoreRows({ table, navigation }: Context, shown: number): Promise<void> {

@@ -9,21 +9,27 @@ use super::edit::{TextEdit, edited};
 use json_diff::json::{Origin, Source};
 
 /// Returns the text as the tool printed it, and the way back to the input if that differs.
-pub fn restore(DecodedInput { mut text, is_ascii }: DecodedInput) -> (String, Option<Origin>) {
-    let mut origin = None;
-    let mut apply = |step: fn(&str) -> Vec<TextEdit>| {
-        let edits = step(&text);
-        if !edits.is_empty() {
-            let (edited, offsets) = edited(&text, &edits);
-            let source = Source::from(std::mem::replace(&mut text, edited));
-            source.set_origin(origin.take());
-            origin = Some(Origin::edited(source, offsets));
-        }
-    };
-    if !is_ascii {
-        apply(spaces::edits);
+pub fn restore(input: DecodedInput) -> (String, Option<Origin>) {
+    let restored = restore_spaces(input);
+    apply(wrapping::edits, apply(line_numbers::edits, restored))
+}
+
+/// The same, but restores only spaces.
+pub fn restore_spaces(DecodedInput { text, is_ascii }: DecodedInput) -> (String, Option<Origin>) {
+    if is_ascii { (text, None) } else { apply(spaces::edits, (text, None)) }
+}
+
+fn apply(
+    step: fn(&str) -> Vec<TextEdit>,
+    (text, origin): (String, Option<Origin>),
+) -> (String, Option<Origin>) {
+    let edits = step(&text);
+    if edits.is_empty() {
+        return (text, origin);
     }
-    apply(line_numbers::edits);
-    apply(wrapping::edits);
-    (text, origin)
+
+    let (edited, offsets) = edited(&text, &edits);
+    let source = Source::from(text);
+    source.set_origin(origin);
+    (edited, Some(Origin::edited(source, offsets)))
 }

@@ -41,7 +41,27 @@ pub fn detect(streams: &[LogStream]) -> Confidence {
             confidence = Confidence::Likely;
         }
     }
+
+    let mut lines = streams.iter().flat_map(|stream| &stream.lines);
+    if confidence == Confidence::Likely && lines.any(|line| is_of_other_tool(MarkedLine::new(&line.text))) {
+        return Confidence::None;
+    }
     confidence
+}
+
+/// Azure's what-if and driftctl also write `~ key: old => new`.
+fn is_of_other_tool(line: MarkedLine) -> bool {
+    const MARKED: [&str; 2] = ["Microsoft.", "properties."];
+    const UNMARKED: [&str; 5] = [
+        "Scope: /subscriptions/",
+        "Resource changes: ",
+        "Found changed resources",
+        "Found drifted resources",
+        "Found missing resources",
+    ];
+
+    let starts = if line.marker.is_empty() { &UNMARKED[..] } else { &MARKED[..] };
+    starts.iter().any(|start| line.content.starts_with(start))
 }
 
 fn is_unique_to_pulumi(line: MarkedLine) -> bool {

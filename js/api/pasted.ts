@@ -1,0 +1,37 @@
+// Compares what people paste, which may be only a part of two documents. It is for the CLI and the page, and not public:
+// a provider acts on the verdict of `compare()`, so that reads only whole documents.
+
+import { type EncodedDocument, encoded, rereadableLength } from "../bridge/documents.js";
+import { Handle } from "../bridge/handle.js";
+import { liveValues } from "../bridge/live-values.js";
+import { buffer, call, optionBuffers } from "../bridge/module.js";
+import { checkedOptions } from "../bridge/options.js";
+import { comparisonOf } from "../lazy/reports.js";
+import type { Options } from "../model/options.js";
+import type { Comparison } from "../model/report.js";
+
+/** Whether one input shows both sides in part, as a line diff does. */
+export const isDiff = (text: EncodedDocument): boolean => call((module) => module.isDiff(buffer(text)));
+
+/** The text must pass {@link isDiff}. */
+export function compareDiff(diff: EncodedDocument, options: Options): Comparison {
+  const text = encoded(diff, "diff");
+  const given = checkedOptions(options);
+
+  const read = () =>
+    call(({ ComparisonHandle }) => ComparisonHandle.ofDiff(buffer(text), ...optionBuffers(given)));
+  return comparisonOf(new Handle(read, rereadableLength([text, ...given])), liveValues(options), options);
+}
+
+/** Like `compare()`, but either document may lack its braces, be abbreviated with `...`, or be escaped. */
+export function comparePasted(old: EncodedDocument, now: EncodedDocument, options: Options): Comparison {
+  const [oldText, newText] = [encoded(old, "old"), encoded(now, "new")];
+  const given = checkedOptions(options);
+
+  const read = () =>
+    call(({ ComparisonHandle }) =>
+      ComparisonHandle.ofPasted(buffer(oldText), buffer(newText), ...optionBuffers(given)),
+    );
+  const handle = new Handle(read, rereadableLength([oldText, newText, ...given]));
+  return comparisonOf(handle, liveValues(options), options);
+}

@@ -1,0 +1,69 @@
+//! Reads the `diff` member of an Ansible result. The text around it is ignored, and may be cut.
+//!
+//! ```text
+//! "changed": true,
+//! "diff": {"after": {"slots": "24"}, "before": {"slots": 24}},
+//! ```
+
+use super::loose::read_abbreviated;
+use super::omissions::mark_omitted;
+use super::{Excerpt, ExcerptPair, edited_source, note};
+use crate::schema::Input;
+use crate::syntax::literal::tokens;
+use json_diff::json::{Limits, Source};
+use std::ops::Range;
+
+const DIFF_KEY: &str = "\"diff\"";
+
+pub fn read(source: &Source, limits: Limits) -> Option<ExcerptPair> {
+    let text = source.text();
+    let mut objects =
+        text.match_indices(DIFF_KEY).filter_map(|(at, key)| members_after(&text[at + key.len()..]));
+    let (Some(members), None) = (objects.next(), objects.next()) else { return None };
+
+    let [old, new] = ["before", "after"].map(|name| {
+        let side = object_named(name, members, text.len())?;
+        let alone = edited_source(source, &[(0..side.start, ""), (side.end..text.len(), "")]);
+        read_abbreviated(&alone, limits)
+    });
+
+    let notes = vec![(Input::Old, note("only `before` and `after` of the `diff` member are compared"))];
+    Some(ExcerptPair {
+        documents: mark_omitted([old?, new?], limits),
+        excerpt: Excerpt { notes, ..Excerpt::default() },
+    })
+}
+
+/// The text inside the object that follows a key.
+fn members_after(after_key: &str) -> Option<&str> {
+    let value = after_key.trim_start().strip_prefix(':')?.trim_start();
+    value.strip_prefix('{')
+}
+
+/// The range of a member's value, if that is an object. `members` extends to the end of a text of this `length`.
+fn object_named(name: &str, mut members: &str, length: usize) -> Option<Range<usize>> {
+    loop {
+        members = members.trim_start_matches(|each: char| each.is_whitespace() || each == ',');
+        if !members.starts_with('"') {
+            return None;
+        }
+
+        let (key, key_length) = tokens::string(members)?;
+        let value = members[key_length..].trim_start().strip_prefix(':')?.trim_start();
+        let value_length = value_length(value)?;
+        if key == name {
+            let start = length - value.len();
+            return value.starts_with('{').then_some(start..start + value_length);
+        }
+        members = &value[value_length..];
+    }
+}
+
+fn value_length(value: &str) -> Option<usize> {
+    match value.chars().next()? {
+        '{' => tokens::bracketed_length(value, '{', '}'),
+        '[' => tokens::bracketed_length(value, '[', ']'),
+        '"' => tokens::string(value).map(|(_, length)| length),
+        _ => Some(tokens::word(value).len()),
+    }
+}

@@ -1,0 +1,132 @@
+//! Places the hunks of a diff in one pair of documents, without joining any two.
+//!
+//! A hunk at the top level keeps its keys, unless an earlier hunk has one of them. Any other hunk gets a hidden parent of its own.
+//! If several files differ, each is a top-level key.
+
+use super::hunks::{DiffFile, Hunk};
+use super::secrets::SecretScope;
+use super::tree::{HunkTrees, Node};
+use indexmap::IndexMap;
+use json_diff::path::{HIDDEN_PARENT, Path, Step, hidden_parent};
+use std::collections::BTreeMap;
+
+type Members = IndexMap<String, Node>;
+type ReadHunk<'h, 't> = (&'h Hunk<'t>, HunkTrees);
+
+pub struct Layout {
+    pub roots: [Node; 2],
+    /// What each hunk shows about its secrets, under the paths of its keys.
+    pub scopes: BTreeMap<Path, SecretScope>,
+    /// Empty for a single file.
+    pub files: Vec<String>,
+    pub hidden_parents: Vec<Path>,
+}
+
+impl Layout {
+    pub fn new(files: &[DiffFile], hunks: Vec<ReadHunk>) -> Layout {
+        let mut by_file: IndexMap<usize, Vec<ReadHunk>> = IndexMap::new();
+        for (hunk, trees) in hunks {
+            by_file.entry(hunk.file).or_default().push((hunk, trees));
+        }
+
+        let mut layout = Layout {
+            roots: [empty_map(), empty_map()],
+            scopes: BTreeMap::new(),
+            files: Vec::new(),
+            hidden_parents: Vec::new(),
+        };
+        let has_several_files = by_file.len() > 1;
+        let mut of_files = [Members::new(), Members::new()];
+
+        for (index, hunks) in by_file {
+            if !has_several_files {
+                layout.roots = layout.place(&files[index], hunks, &[]);
+                return layout;
+            }
+
+            let name = unused_name(files[index].name, &of_files[0]);
+            let sides = layout.place(&files[index], hunks, &[Step::Key(name.clone())]);
+            for (members, side) in of_files.iter_mut().zip(sides) {
+                members.insert(name.clone(), side);
+            }
+            layout.files.push(name);
+        }
+
+        layout.roots = of_files.map(|members| Node::Map(members, None));
+        layout
+    }
+
+    /// Returns both sides of one file, which is at `prefix`.
+    fn place(&mut self, file: &DiffFile, mut hunks: Vec<ReadHunk>, prefix: &[Step]) -> [Node; 2] {
+        let is_single = hunks.len() == 1;
+        let is_whole = |(_, trees): &mut ReadHunk| {
+            is_single
+                && trees.is_rooted
+                && trees.sides.iter().all(|side| side.member(HIDDEN_PARENT).is_none())
+        };
+        if let Some((_, trees)) = hunks.pop_if(is_whole) {
+            self.scopes.insert(Path(prefix.to_vec()), SecretScope::new(file, &trees));
+            return trees.sides;
+        }
+
+        let mut placed = [Members::new(), Members::new()];
+        for (_, trees) in hunks {
+            let scope = SecretScope::new(file, &trees);
+            let hidden = hidden_parent(self.hidden_parents.len());
+            let mut sides = top_level_members(trees, &placed, &hidden);
+
+            // The file may have several manifests, so the facts for one hunk's kind must not reach another hunk.
+            if !is_single && file.kind.is_none() {
+                remove_unchanged_version(&mut sides);
+            }
+
+            let path_of = |key: &String| Path([prefix, &[Step::Key(key.clone())]].concat());
+            if sides[0].contains_key(&hidden) {
+                self.hidden_parents.push(path_of(&hidden));
+            }
+            for (all, members) in placed.iter_mut().zip(sides) {
+                self.scopes.extend(members.keys().map(|key| (path_of(key), scope)));
+                all.extend(members);
+            }
+        }
+        placed.map(|members| Node::Map(members, None))
+    }
+}
+
+fn empty_map() -> Node {
+    Node::Map(Members::new(), None)
+}
+
+fn unused_name(name: &str, used: &Members) -> String {
+    let is_usable = !name.is_empty() && !used.contains_key(name);
+    if is_usable {
+        name.to_owned()
+    } else {
+        format!("{name} (file {})", used.len() + 1).trim_start().to_owned()
+    }
+}
+
+/// The members that a hunk adds to the top level. `hidden` is the key for its hidden parent.
+fn top_level_members(trees: HunkTrees, placed: &[Members; 2], hidden: &str) -> [Members; 2] {
+    let is_taken = |key: &String| placed.iter().any(|members| members.contains_key(key));
+    let has_own_keys = |side: &Node| matches!(side, Node::Map(members, _) if !members.keys().any(is_taken));
+    let keeps_keys = trees.is_rooted && trees.sides.iter().all(has_own_keys);
+
+    let renamed =
+        |(key, value): (String, Node)| (if key == HIDDEN_PARENT { hidden.to_owned() } else { key }, value);
+    trees.sides.map(|side| match side {
+        Node::Map(members, _) if keeps_keys => members.into_iter().map(renamed).collect(),
+        side => Members::from([(hidden.to_owned(), side)]),
+    })
+}
+
+fn remove_unchanged_version(sides: &mut [Members; 2]) {
+    const KEY: &str = "apiVersion";
+    if let [Some(Node::Leaf(old)), Some(Node::Leaf(new))] = sides.each_ref().map(|members| members.get(KEY))
+        && old.json == new.json
+    {
+        for members in sides {
+            members.shift_remove(KEY);
+        }
+    }
+}

@@ -1,0 +1,128 @@
+//! Lists the values that may be secret because of lines that a diff omits. The usual redaction applies as well.
+//!
+//! A plain word below a hidden `credentials` key is not found. Redacting every string there would also hide `"25"` against `25`.
+
+use super::hunks::DiffFile;
+use super::tree::HunkTrees;
+use crate::credentials::{decoded, generated_words};
+use crate::secret_names::{is_secret_data, is_variable_name, is_variable_value};
+use crate::syntax::cursor::Cursor;
+use json_diff::json::{Document, NodeKind};
+use json_diff::path::{Path, Step, is_hidden_parent};
+use std::collections::BTreeMap;
+
+const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+
+/// Deeper values are redacted whole. The limit bounds recursion.
+const MAX_DEPTH: usize = 200;
+
+/// Shorter strings are valid Base64 by chance.
+const MIN_BASE64_LENGTH: usize = 4;
+
+/// What a hunk and its file show about the kind of their object.
+#[derive(Clone, Copy, Default)]
+pub struct SecretScope {
+    is_secret: bool,
+    /// Whether the object is known to be of a kind other than Secret.
+    is_other_kind: bool,
+}
+
+impl SecretScope {
+    pub fn new(file: &DiffFile, trees: &HunkTrees) -> SecretScope {
+        let top_level =
+            trees.sides.iter().filter(|_| trees.is_rooted).filter_map(|side| side.json_of("kind"));
+        let kinds: Vec<&str> = top_level.map(|json| json.trim_matches('"')).chain(file.kind).collect();
+
+        // The items of a list can have any kind.
+        let is_other_kind =
+            !kinds.is_empty() && kinds.iter().all(|kind| *kind != "Secret" && !kind.ends_with("List"));
+        let is_suggested = file.shows_secret || file.name.to_ascii_lowercase().contains("secret");
+        SecretScope {
+            is_secret: kinds.contains(&"Secret") || (is_suggested && !is_other_kind),
+            is_other_kind,
+        }
+    }
+}
+
+pub fn paths(documents: &[Document; 2], scopes: &BTreeMap<Path, SecretScope>) -> Vec<Path> {
+    let mut search = Search { scopes, path: Path::default(), found: Vec::new() };
+    for document in documents {
+        let scope = scopes.get(&Path::default()).copied().unwrap_or_default();
+        search.visit(Cursor::root(document), Place { scope, ..Place::default() });
+    }
+    search.found
+}
+
+/// What the ancestors of a value say about it.
+#[derive(Clone, Copy, Default)]
+struct Place {
+    scope: SecretScope,
+    is_below_hidden_parent: bool,
+    /// Whether every string and number here may be secret.
+    is_suspect: bool,
+}
+
+struct Search<'s> {
+    scopes: &'s BTreeMap<Path, SecretScope>,
+    path: Path,
+    found: Vec<Path>,
+}
+
+impl Search<'_> {
+    fn visit(&mut self, value: Cursor, place: Place) {
+        if self.path.0.len() > MAX_DEPTH || is_secret(value, place) {
+            return self.found.push(self.path.clone());
+        }
+
+        let has_name = value.members().any(|(key, _)| is_variable_name(&key));
+        for (key, member) in value.members() {
+            self.path.0.push(Step::Key(key.clone()));
+            let scope = self.scopes.get(&self.path).copied().unwrap_or(place.scope);
+            self.visit(member, Place { scope, ..place }.inside(&key, has_name));
+            self.path.0.pop();
+        }
+        for (index, element) in (0..).zip(value.elements()) {
+            self.path.0.push(Step::Index(index));
+            self.visit(element, place);
+            self.path.0.pop();
+        }
+    }
+}
+
+impl Place {
+    /// The place of a member. `has_name` says whether its object shows a `name`.
+    fn inside(self, key: &str, has_name: bool) -> Place {
+        let may_be_data = !self.scope.is_other_kind && (is_secret_data(key) || key == LAST_APPLIED);
+        let is_nameless_value = self.is_below_hidden_parent && is_variable_value(key) && !has_name;
+        Place {
+            scope: self.scope,
+            is_below_hidden_parent: self.is_below_hidden_parent || is_hidden_parent(key),
+            is_suspect: self.is_suspect || may_be_data || is_nameless_value,
+        }
+    }
+}
+
+fn is_secret(value: Cursor, place: Place) -> bool {
+    if !matches!(value.kind(), NodeKind::String | NodeKind::Number) || value.json() == "\"\"" {
+        return false;
+    }
+    if place.is_suspect {
+        return true;
+    }
+
+    let looks_secret =
+        || value.str().is_some_and(|text| is_base64_of_text(&text) || !generated_words(&text).is_empty());
+    place.is_below_hidden_parent && (place.scope.is_secret || looks_secret())
+}
+
+fn is_base64_of_text(value: &str) -> bool {
+    let symbols = value.trim_end();
+    let is_text = |text: String| {
+        !text.is_empty() && text.chars().all(|each| each.is_ascii_graphic() || each.is_ascii_whitespace())
+    };
+    let is_number = symbols.bytes().all(|byte| byte.is_ascii_digit());
+    symbols.len() >= MIN_BASE64_LENGTH
+        && !is_number
+        && !symbols.contains(' ')
+        && decoded(symbols).is_some_and(is_text)
+}

@@ -1,0 +1,338 @@
+//! Nests the items of a hunk by their indentation.
+//!
+//! A hunk can start at any depth. Each indentation that is less than all before it is a *level* whose parent is hidden:
+//!
+//! ```text
+//!       weight: 10        a map, the end of an element
+//!     - host: birch       a list
+//!   timeout: 9            a map
+//! ```
+//!
+//! That is `{"…": [{"weight": 10}, {"host": "birch"}], "timeout": 9}`. Both sides get the levels of both, so their hidden parents
+//! always correspond, and only lines that the hunk shows can differ.
+
+use super::Unread;
+use super::hunks::{DiffLine, Hunk, Sign, is_json_member};
+use super::items::{Container, Content, Item, Leaf, json_items, yaml_items};
+use crate::syntax::{Annotations, JsonWriter};
+use indexmap::IndexMap;
+use json_diff::json::push_quoted;
+use json_diff::path::HIDDEN_PARENT;
+use std::collections::{BTreeMap, BTreeSet};
+use std::iter::Peekable;
+use std::vec::IntoIter;
+
+/// Bounds recursion.
+const MAX_DEPTH: usize = 200;
+
+const NO_KEYS: Unread = "it has no keys";
+const MIXED_LEVEL: Unread = "members and list elements have the same indentation";
+const TOO_DEEP: Unread = "it is nested too deeply";
+
+/// The distance between a dash's item and a member on the same line.
+const MEMBER_OFFSET: usize = 1;
+
+pub enum Node {
+    Leaf(Leaf),
+    /// With its position in the input, if the hunk shows its start.
+    Map(IndexMap<String, Node>, Option<usize>),
+    List(Vec<Node>, Option<usize>),
+}
+
+impl Node {
+    fn empty(container: Container, offset: Option<usize>) -> Node {
+        match container {
+            Container::Map => Node::Map(IndexMap::new(), offset),
+            Container::List => Node::List(Vec::new(), offset),
+        }
+    }
+
+    pub fn member(&self, key: &str) -> Option<&Node> {
+        if let Node::Map(members, _) = self { members.get(key) } else { None }
+    }
+
+    pub fn json_of(&self, key: &str) -> Option<&str> {
+        if let Some(Node::Leaf(leaf)) = self.member(key) { Some(&leaf.json) } else { None }
+    }
+
+    fn add(&mut self, key: Option<String>, child: Node) -> Result<(), Unread> {
+        match (self, key) {
+            (Node::List(elements, _), None) => elements.push(child),
+            (Node::Map(members, _), Some(key)) => {
+                if members.insert(key, child).is_some() {
+                    return Err("it repeats a key");
+                }
+            }
+            _ => return Err(MIXED_LEVEL),
+        }
+        Ok(())
+    }
+
+    fn below_hidden_parent(self) -> Node {
+        Node::Map(IndexMap::from([(HIDDEN_PARENT.to_owned(), self)]), None)
+    }
+
+    pub fn to_json(&self) -> JsonWriter {
+        let mut out = JsonWriter::default();
+        self.write(&mut out);
+        out
+    }
+
+    fn write(&self, out: &mut JsonWriter) {
+        match self {
+            Node::Leaf(leaf) => {
+                let start = out.json.len();
+                out.mark(leaf.range.start);
+                out.json.push_str(&leaf.json);
+                out.mark(leaf.range.end);
+                if leaf.is_ambiguous {
+                    out.warn_of_ambiguity(start);
+                }
+            }
+            Node::Map(members, offset) => {
+                offset.inspect(|offset| out.mark(*offset));
+                out.json.push('{');
+                for (key, value) in members {
+                    out.separate();
+                    push_quoted(&mut out.json, key);
+                    out.json.push(':');
+                    value.write(out);
+                }
+                out.json.push('}');
+            }
+            Node::List(elements, offset) => {
+                offset.inspect(|offset| out.mark(*offset));
+                out.json.push('[');
+                for element in elements {
+                    out.separate();
+                    element.write(out);
+                }
+                out.json.push(']');
+            }
+        }
+    }
+}
+
+/// The old and the new side of a hunk.
+pub struct HunkTrees {
+    pub sides: [Node; 2],
+    /// Whether they are the top level of their document.
+    pub is_rooted: bool,
+    pub is_json: bool,
+}
+
+/// An indentation whose parent is hidden. Closing brackets alone do not show its container.
+type Level = (usize, Option<Container>);
+
+impl HunkTrees {
+    pub fn read(hunk: &Hunk, annotations: Annotations) -> Result<HunkTrees, Unread> {
+        let (mut items, is_json) = items_of(hunk, annotations)?;
+        if !hunk.has_header {
+            check_is_diff(hunk, &items, is_json)?;
+        }
+        settle_last_key(&mut items)?;
+
+        let levels = levels_of(&items)?;
+        let Some(&(outermost, _)) = levels.last() else { return Err("only comments or blank lines change") };
+        let [old, new] = items.map(|items| tree_of(items, &levels, is_json));
+        let sides = [old?, new?];
+
+        if is_json {
+            return if outermost == 0 { json_roots(sides) } else { Ok(unrooted(sides)) };
+        }
+        let is_manifest =
+            |side: &Node| ["apiVersion", "kind", "metadata"].iter().all(|key| side.member(key).is_some());
+        let is_whole_list = hunk.starts_file && levels == [(1, Some(Container::List))];
+        let is_rooted = (hunk.has_header && outermost == 0) || is_whole_list || sides.iter().all(is_manifest);
+        Ok(HunkTrees { sides, is_rooted, is_json })
+    }
+}
+
+fn unrooted(sides: [Node; 2]) -> HunkTrees {
+    HunkTrees { sides, is_rooted: false, is_json: true }
+}
+
+/// The items of both sides, and whether they are JSON.
+fn items_of(hunk: &Hunk, annotations: Annotations) -> Result<([Vec<Item>; 2], bool), Unread> {
+    let lines = [Sign::Added, Sign::Removed]
+        .map(|other| hunk.lines.iter().filter(|line| line.sign != other).copied().collect::<Vec<DiffLine>>());
+    if let [Some(old), Some(new)] = lines.each_ref().map(|lines| json_items(lines)) {
+        return Ok(([old, new], true));
+    }
+
+    let [old, new] = lines.each_ref().map(|lines| yaml_items(lines, annotations));
+    let sides = [old?, new?];
+
+    // As YAML, the comma in `"size": 20,` would be part of a string.
+    let json_lines: BTreeSet<usize> = hunk
+        .lines
+        .iter()
+        .filter(|line| is_json_member(line.text))
+        .map(|line| line.offset_of(line.text.trim_start()))
+        .collect();
+    if sides.iter().flatten().any(|item| json_lines.contains(&item.offset)) {
+        return Err("a line is not valid JSON");
+    }
+    Ok((sides, false))
+}
+
+/// Without a header, `-` may start an element of a YAML list, and either sign one of a Markdown list.
+fn check_is_diff(hunk: &Hunk, sides: &[Vec<Item>; 2], is_json: bool) -> Result<(), Unread> {
+    let has_key = |item: &Item| {
+        item.key.is_some() || matches!(&item.content, Content::Value(leaf) if leaf.json.starts_with('{'))
+    };
+    if !sides.iter().flatten().any(has_key) {
+        return Err(NO_KEYS);
+    }
+
+    let [removed, added] = sides.each_ref().map(|items| {
+        items
+            .iter()
+            .filter(|item| item.is_changed)
+            .filter_map(|item| item.key.as_deref())
+            .collect::<BTreeSet<_>>()
+    });
+    let starts_with_context = hunk.lines.first().is_some_and(|line| !line.is_changed());
+    let is_nested =
+        starts_with_context && hunk.lines.iter().any(|line| line.is_changed() && line.indent() >= 2);
+    if is_json || is_nested || !removed.is_disjoint(&added) { Ok(()) } else { Err("it may be a list") }
+}
+
+/// A last line that opens a value does not show that the value is null or empty.
+fn settle_last_key(sides: &mut [Vec<Item>; 2]) -> Result<(), Unread> {
+    for (own, other) in [(0, 1), (1, 0)] {
+        let Some(last @ Item { content: Content::Opens(container), .. }) = sides[own].last() else {
+            continue;
+        };
+        if last.is_changed {
+            return Err("it ends on a changed key without its value");
+        }
+
+        // The other side may show the first child.
+        let child = sides[other]
+            .iter()
+            .skip_while(|item| (item.offset, item.indent) != (last.offset, last.indent))
+            .nth(1);
+        let container = container.or(child.filter(|child| child.indent > last.indent).and_then(Item::parent));
+        if let Some(last) = sides[own].last_mut() {
+            last.content = Content::Opens(container);
+        }
+    }
+    Ok(())
+}
+
+/// From the innermost on.
+fn levels_of(sides: &[Vec<Item>; 2]) -> Result<Vec<Level>, Unread> {
+    let mut levels: BTreeMap<usize, Option<Container>> = BTreeMap::new();
+    for items in sides {
+        let mut least = usize::MAX;
+        for item in items {
+            if item.indent > least {
+                continue;
+            }
+            least = item.indent;
+
+            let container = levels.entry(least).or_default();
+            if container.zip(item.parent()).is_some_and(|(known, shown)| known != shown) {
+                return Err(MIXED_LEVEL);
+            }
+            *container = container.or(item.parent());
+        }
+    }
+
+    if levels.len() > MAX_DEPTH {
+        return Err(TOO_DEEP);
+    }
+    Ok(levels.into_iter().rev().collect())
+}
+
+type Items = Peekable<IntoIter<Item>>;
+
+fn tree_of(items: Vec<Item>, levels: &[Level], is_json: bool) -> Result<Node, Unread> {
+    let mut items = items.into_iter().peekable();
+    let mut inner: Option<(usize, Node)> = None;
+
+    for &(indent, container) in levels {
+        let mut node = Node::empty(container.unwrap_or(Container::Map), None);
+        if let Some((inner_indent, child)) = inner {
+            // YAML can return from any depth in one step.
+            let is_element =
+                is_json || (inner_indent == indent + MEMBER_OFFSET && matches!(child, Node::Map(..)));
+            match container {
+                Some(Container::List) if is_element => node.add(None, child)?,
+                Some(Container::List) => node.add(None, child.below_hidden_parent())?,
+                _ => node.add(Some(HIDDEN_PARENT.to_owned()), child)?,
+            }
+        }
+        add_block(&mut node, &mut items, indent, MAX_DEPTH)?;
+        inner = Some((indent, node));
+    }
+
+    match inner {
+        Some((_, root)) if items.peek().is_none() => Ok(root),
+        _ => Err("its indentation is inconsistent"),
+    }
+}
+
+/// Adds the next items at one indentation, with everything inside them.
+fn add_block(parent: &mut Node, items: &mut Items, indent: usize, depth: usize) -> Result<(), Unread> {
+    if depth == 0 {
+        return Err(TOO_DEEP);
+    }
+
+    while let Some(item) = items.next_if(|item| item.indent == indent) {
+        let first_child =
+            items.peek().filter(|next| next.indent > indent).map(|next| (next.indent, next.parent()));
+        let child = match (item.content, first_child) {
+            (Content::Closes, _) => continue,
+            (Content::Value(leaf), _) => Node::Leaf(leaf),
+            (Content::Opens(container), Some((child_indent, of_child))) => {
+                let mut child = Node::empty(container.or(of_child).ok_or(MIXED_LEVEL)?, Some(item.offset));
+                add_block(&mut child, items, child_indent, depth - 1)?;
+                child
+            }
+            (Content::Opens(Some(container)), None) => Node::empty(container, Some(item.offset)),
+            (Content::Opens(None), None) => Node::Leaf(Leaf {
+                json: "null".to_owned(),
+                range: item.offset..item.offset,
+                is_ambiguous: false,
+            }),
+        };
+        parent.add(item.key, child)?;
+    }
+    Ok(())
+}
+
+/// In JSON, the one value in column one is the document.
+fn json_roots(sides: [Node; 2]) -> Result<HunkTrees, Unread> {
+    if !sides.iter().all(holds_only_root) {
+        return Ok(unrooted(sides));
+    }
+
+    let [old, new] = sides.map(|side| match side {
+        Node::List(mut elements, _) => elements.pop(),
+        Node::Map(mut members, _) => members.pop().map(|(_, root)| root),
+        Node::Leaf(_) => None,
+    });
+    let is_scalar = |root: &Node| matches!(root, Node::Leaf(leaf) if !leaf.json.starts_with(['{', '[']));
+    if old.iter().chain(&new).any(is_scalar) {
+        return Err(NO_KEYS);
+    }
+
+    // One side of an added or a deleted file is empty.
+    let sides = [old, new].map(|root| root.unwrap_or_else(|| Node::empty(Container::Map, None)));
+    Ok(HunkTrees { sides, is_rooted: true, is_json: true })
+}
+
+/// A list whose start is hidden does not count, because its indexes are unknown.
+fn holds_only_root(top: &Node) -> bool {
+    match top {
+        Node::List(elements, _) => {
+            elements.len() <= 1 && !matches!(elements.first(), Some(Node::List(_, None)))
+        }
+        Node::Map(members, _) => {
+            members.len() == 1 && matches!(top.member(HIDDEN_PARENT), Some(Node::Map(..)))
+        }
+        Node::Leaf(_) => false,
+    }
+}

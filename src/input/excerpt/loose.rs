@@ -1,0 +1,224 @@
+//! Reads two pasted documents, and repairs those that are not whole.
+//!
+//! | Pasted | Read as |
+//! |---|---|
+//! | `"size": 20,` | `{"size": 20}` |
+//! | `{"a": 1 ... }` | `{"a": 1, ...}`, and likewise an indented `...` in YAML |
+//! | `{\"a\":1}` | `{"a":1}` |
+//! | `"{\"a\":1}"`, against an object | `{"a":1}` |
+//!
+//! A document that is cut off without `...` stays an error.
+
+use super::omissions::{has_dots, mark_omitted};
+use super::{Excerpt, ExcerptPair, edited_source, note};
+use crate::schema::Input;
+use crate::syntax::cursor::Cursor;
+use crate::syntax::literal::tokens;
+use crate::syntax::{self, is_yaml};
+use crate::tools::common::edit::{TextEdit, lines};
+use json_diff::diagnostic::Code;
+use json_diff::json::{Document, Limits, NodeKind, ParseFailure, Source};
+
+const WITHOUT_BRACES: &str = "read as members of an object, which may have others";
+const ABBREVIATED: &str = "`...` stands for omitted parts, which are not compared";
+const ESCAPED: &str = "read as escaped JSON";
+
+type ReadResult = Result<Document, ParseFailure>;
+
+/// A document, and the note on how it was repaired.
+type Repaired = (Document, Option<&'static str>);
+
+/// Takes the results of reading both documents as usual. The excerpt has no notes if they are whole.
+///
+/// # Errors
+/// The original failure of each document that cannot be repaired.
+pub fn read_pasted(
+    read: [ReadResult; 2],
+    limits: Limits,
+) -> Result<ExcerptPair, Box<[Option<ParseFailure>; 2]>> {
+    let (old, new) = match read.map(|result| repair(result, limits)) {
+        [Ok(old), Ok(new)] => (old, new),
+        [old, new] => return Err(Box::new([old.err(), new.err()])),
+    };
+
+    let [is_old_object, is_new_object] = [&old, &new].map(|(document, _)| Cursor::root(document).is_map());
+    let (old, old_note) = if is_new_object { unquote(old, limits) } else { old };
+    let (new, new_note) = if is_old_object { unquote(new, limits) } else { new };
+
+    let sides = [(Input::Old, old_note), (Input::New, new_note)];
+    let notes = sides.into_iter().filter_map(|(input, message)| Some((input, note(message?)))).collect();
+    Ok(ExcerptPair {
+        documents: mark_omitted([old, new], limits),
+        excerpt: Excerpt { notes, ..Excerpt::default() },
+    })
+}
+
+fn repair(result: ReadResult, limits: Limits) -> Result<Repaired, ParseFailure> {
+    let failure = match result {
+        Ok(document) => {
+            let note = has_dots(&document).then_some(ABBREVIATED);
+            return Ok((document, note));
+        }
+        Err(failure) => failure,
+    };
+
+    // The source of such a failure is not the whole input.
+    if matches!(failure.problem.code, Code::Encoding | Code::TooLarge | Code::OutOfMemory) {
+        return Err(failure);
+    }
+    let repaired = repair_text(&without_fence(&failure.source), limits);
+    repaired.map(|(document, note)| (document, Some(note))).ok_or(failure)
+}
+
+fn repair_text(source: &Source, limits: Limits) -> Option<(Document, &'static str)> {
+    let text = source.text();
+    let content = text.trim_start().trim_start_matches(['{', '[', ' ', '\n', '\r', '\t']);
+    if content.trim_start_matches("\\n").trim_start().starts_with("\\\"") {
+        return Some((read_object(&edited_source(source, &unescaping(text, 0)), limits)?, ESCAPED));
+    }
+    if let Some(braces) = missing_braces(text) {
+        return Some((read_abbreviated(&edited_source(source, &braces), limits)?, WITHOUT_BRACES));
+    }
+    Some((read_abbreviated(source, limits)?, ABBREVIATED))
+}
+
+fn without_fence(source: &Source) -> Source {
+    let whole = source.whole();
+    let content = syntax::fenced_range(source.slice(whole));
+    let [start, end] = [content.start, content.end].map(|offset| whole.start as usize + offset);
+    edited_source(source, &[(0..start, ""), (end..source.text().len(), "")])
+}
+
+/// Reads an object or a list in which `...` may stand anywhere.
+pub fn read_abbreviated(source: &Source, limits: Limits) -> Option<Document> {
+    let text = source.text();
+    let edits = if is_yaml(text) { yaml_ellipses(text) } else { missing_commas(text) };
+    read_object(&edited_source(source, &edits), limits)
+}
+
+fn read_object(source: &Source, limits: Limits) -> Option<Document> {
+    syntax::read_source(source, limits).ok().filter(|document| Cursor::root(document).is_container())
+}
+
+/// Decodes a document that is one string of JSON.
+fn unquote((document, note): Repaired, limits: Limits) -> Repaired {
+    let root = Cursor::root(&document);
+    if root.kind() != NodeKind::String {
+        return (document, note);
+    }
+
+    let (text, string) = (document.source().text(), root.range());
+    let mut edits = vec![(0..string.start + 1, "")];
+    edits.extend(unescaping(&text[..string.end - 1], string.start + 1));
+    edits.push((string.end - 1..text.len(), ""));
+
+    let source = edited_source(document.source(), &edits);
+    let is_json_object = source.text().trim_start().starts_with('{');
+    match read_object(&source, limits) {
+        Some(decoded) if is_json_object => (decoded, Some(ESCAPED)),
+        _ => (document, note),
+    }
+}
+
+/// Removes one level of escapes, from `start` on. The others, such as `\u00e9`, mean the same one level down.
+fn unescaping(text: &str, start: usize) -> Vec<TextEdit> {
+    let mut edits = Vec::new();
+    let mut bytes = text.bytes().enumerate().skip(start);
+    while let Some((at, _)) = bytes.find(|(_, byte)| *byte == b'\\') {
+        let unescaped = match bytes.next() {
+            Some((_, b'"')) => "\"",
+            Some((_, b'\\')) => "\\",
+            Some((_, b'n' | b'r' | b't')) => " ",
+            _ => continue,
+        };
+        edits.push((at..at + 2, unescaped));
+    }
+    edits
+}
+
+/// Encloses a text that starts with a member of JSON, or with `...` and then one.
+fn missing_braces(text: &str) -> Option<[TextEdit; 2]> {
+    let start = text.trim_start();
+    let first = &start[tokens::ellipsis_length(start).unwrap_or(0)..];
+    let first = first.trim_start_matches(',').trim_start();
+    if !first.starts_with('"') {
+        return None;
+    }
+
+    let (_, key_length) = tokens::string(first)?;
+    let end = text.trim_end().trim_end_matches(',').len();
+    first[key_length..].trim_start().starts_with(':').then_some([(0..0, "{"), (end..text.len(), "\n}")])
+}
+
+/// Adds the commas around each `...` outside a string.
+fn missing_commas(text: &str) -> Vec<TextEdit> {
+    let mut edits = Vec::new();
+    let mut previous = '{';
+    let mut at = 0;
+    while let Some(character) = text[at..].chars().next() {
+        let rest = &text[at..];
+        if let Some(length) = tokens::ellipsis_length(rest) {
+            // Directly after a quote, the dots shorten that string.
+            if !"{[,:".contains(previous) && !text[..at].ends_with(['"', '\'']) {
+                edits.push((at..at, ","));
+            }
+            at += length;
+            if !text[at..].trim_start().starts_with([',', '}', ']']) {
+                edits.push((at..at, ","));
+            }
+            previous = ',';
+            continue;
+        }
+
+        let string = matches!(character, '"' | '\'').then(|| tokens::string(rest));
+        at += match string {
+            Some(Some((_, length))) => length,
+            // The parser reports the broken string.
+            Some(None) => break,
+            None => tokens::comment_length(rest).unwrap_or(character.len_utf8()),
+        };
+        if !character.is_whitespace() && !matches!(character, '#' | '/') {
+            previous = character;
+        }
+    }
+    edits
+}
+
+/// Turns each indented line of `...` into a member or an element, like the line before it at that indentation.
+fn yaml_ellipses(text: &str) -> Vec<TextEdit> {
+    let mut edits = Vec::new();
+    let mut block_scalar_indent = None;
+    let mut open_lists: Vec<usize> = Vec::new();
+
+    for (offset, line) in lines(text).filter(|(_, line)| !line.trim().is_empty()) {
+        let (indent, content) = (line.len() - line.trim_start().len(), line.trim());
+        if block_scalar_indent.is_some_and(|outer| indent > outer) {
+            continue;
+        }
+
+        if indent > 0 && tokens::ellipsis_length(content) == Some(content.len()) {
+            let start = offset + indent;
+            let is_element = open_lists.binary_search(&indent).is_ok();
+            edits.push((start..start, if is_element { "- " } else { "\"...\": " }));
+            continue;
+        }
+
+        while open_lists.pop_if(|list| *list >= indent).is_some() {}
+        if content.starts_with("- ") {
+            open_lists.push(indent);
+        }
+        block_scalar_indent = block_scalar_owner(line);
+    }
+    edits
+}
+
+/// If a line opens a block scalar, the column of its key or dash.
+fn block_scalar_owner(line: &str) -> Option<usize> {
+    let (before, indicator) = line.trim_end().rsplit_once(' ')?;
+    if !indicator.starts_with(['|', '>']) {
+        return None;
+    }
+
+    let key = before.trim_start_matches([' ', '-']);
+    if key.is_empty() { before.rfind('-') } else { Some(before.len() - key.len()) }
+}
