@@ -60,16 +60,24 @@ const MECHANISM_WORDS: &str =
 const CONTENT_WORDS: &str =
     "value values data content contents literal literals env vars key keys auth pin otp code salt seed hash";
 
-/// A word with both letters and digits may be generated from this length on, and any word beyond the second.
+/// A word with both letters and digits may be generated from this length on.
 const MIN_MIXED_WORD: usize = 8;
-const MAX_SETTING_WORD: usize = 24;
+
+/// The limits beyond which a part of a setting's value may be generated.
+const MAX_SETTING_WORD: usize = 15;
+const MAX_SETTING_DIGITS: usize = 5;
+const MAX_UNIT: usize = 2;
+const MAX_ABBREVIATION: usize = 3;
+
+/// The fewest letters after a capital in a name such as `SecretStore`.
+const MIN_PASCAL_PART: usize = 2;
 
 /// Words before `_KEY` that name no credential.
 const PUBLIC_KEYS: &str = "public partition sort range cache object tag kms";
 
 /// Members that describe the secret that they are in.
-const DESCRIBING_MEMBERS: &str =
-    "name type contenttype kind version arn path namespace valuefrom mode defaultmode description";
+const DESCRIBING_MEMBERS: &str = "name type contenttype kind version arn path namespace valuefrom mode defaultmode description \
+    ttl lifetime expiresat expiresin";
 
 /// Values that are settings, in lowercase.
 const SETTING_VALUES: &str = "true false yes no on off null none nil enabled disabled required optional \
@@ -307,14 +315,36 @@ fn is_environment_variable(name: &str) -> bool {
 /// Recognizes a number, a quantity, a schedule, a name or a location, such as `999`, `100Mi`, `0 3 * * *` or `eu-west-1`.
 fn is_plain_setting(value: &str) -> bool {
     let is_schedule = value.contains('*') && value.bytes().all(|byte| b"0123456789*/,- ".contains(&byte));
-    let is_plain_word = |word: &str| {
-        let has = |test: fn(&u8) -> bool| word.as_bytes().iter().any(test);
-        let is_mixed = has(u8::is_ascii_digit) && has(u8::is_ascii_alphabetic);
-        word.bytes().all(|byte| byte.is_ascii_alphanumeric())
-            && word.len() <= MAX_SETTING_WORD
-            && !(is_mixed && word.len() >= MIN_MIXED_WORD)
-    };
-    is_schedule || value.split(['-', '_', '.', '/', ':']).all(is_plain_word)
+    let words = || value.split(['-', '_', '.', '/', ':']);
+
+    // A license key has several short groups, each of which could be a word or a number.
+    let is_long_group =
+        |word: &&str| word.len() > MAX_ABBREVIATION && word.contains(|each: char| each.is_ascii_digit());
+    is_schedule || (words().all(is_plain_word) && words().filter(is_long_group).count() <= 1)
+}
+
+/// Recognizes `vault`, `ClusterSecretStore`, `65534`, `100Mi` and `v1beta1`.
+fn is_plain_word(word: &str) -> bool {
+    let is_lowercase =
+        |text: &str| text.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit());
+
+    if word.contains(|each: char| each.is_ascii_digit()) {
+        let unit = word.trim_start_matches(|each: char| each.is_ascii_digit());
+        let is_quantity = unit.len() <= MAX_UNIT && unit.bytes().all(|byte| byte.is_ascii_alphabetic());
+        let digits = word.len() - unit.len();
+        return if is_quantity {
+            digits <= MAX_SETTING_DIGITS
+        } else {
+            word.len() < MIN_MIXED_WORD && is_lowercase(word)
+        };
+    }
+
+    // Each capital starts a word of several letters.
+    let mut parts = word.split(|each: char| each.is_ascii_uppercase());
+    let first = parts.next().unwrap_or_default();
+    let is_word = |part: &str| is_lowercase(part) && part.len() <= MAX_SETTING_WORD;
+    let is_pascal_case = first.is_empty() && parts.all(|part| part.len() >= MIN_PASCAL_PART && is_word(part));
+    is_pascal_case || is_word(word)
 }
 
 /// The object key of a CDK asset: the SHA-256 hash of a file, and its extension.

@@ -132,7 +132,7 @@ function elementsText(elements: FixedProperty[], addsOnly: boolean, syntax: Synt
     each.isUnset || each.isCollection ? [] : inlineValue(each, syntax),
   );
   return addsOnly && values.length === elements.length && values.join().length <= MAX_INLINE_LENGTH
-    ? `Include ${joined(values.map(code))} in ${names}`
+    ? `Include ${joined(values.map(code))} in ${names}, in the previous order`
     : `Restore the previous elements of ${names}`;
 }
 

@@ -18,7 +18,11 @@ export const CONDITIONS = {
 /** Uses the planned action, which no rule changes. For two documents, that is the verdict. */
 export function meets(resource: Resource, condition: GateCondition): boolean {
   const { action, reasons } = happensTo(resource);
+  const mayBeReplaced = action === "replace" || reasons.includes("unchecked");
+
   switch (condition) {
+    case "replace":
+      return mayBeReplaced;
     case "data-loss":
       return deletesData(resource) || isUnknownLoss(resource);
     case "stateful":
@@ -26,7 +30,7 @@ export function meets(resource: Resource, condition: GateCondition): boolean {
         meets(resource, "data-loss") || (action !== "update" && resource.atStake?.holdsData === "surely")
       );
     case "destroy":
-      return action === "delete" || action === "replace";
+      return action === "delete" || mayBeReplaced;
     case "any":
       // Every plan reads the data source of a `check` block.
       return action !== "no-op" && !(action === "read" && reasons.includes("read_because_check_nested"));

@@ -263,6 +263,8 @@ codes! {
     PlanDependents "plan-dependents" Note;
     /// Without the resource schemas, an update may be a replacement that the input does not mark.
     PlanUnchecked "plan-unchecked" Note;
+    /// Pulumi could not ask a provider about an update, which may therefore be a replacement.
+    PreviewUnchecked "preview-unchecked" Warning;
     /// A fragment names no resource type, and only one type has its attributes.
     TypeInferred "type-inferred" Note;
     /// A warning that the tool printed with its plan.

@@ -36,6 +36,9 @@ const TOKEN_PREFIXES: [&str; 11] = [
     "eyJhbGci",
 ];
 
+/// Precedes a credential that is piped into a command.
+const PIPED: &str = "echo ";
+
 /// A word on a line, and the text after which the rest of that line holds a credential.
 const COMMANDS: [(&str, &str); 13] = [
     ("curl", " -u "),
@@ -43,9 +46,9 @@ const COMMANDS: [(&str, &str); 13] = [
     ("login", " -p "),
     ("mysql", " -p"),
     ("sshpass", " -p"),
-    ("chpasswd", "echo "),
+    ("chpasswd", PIPED),
     ("IDENTIFIED", " BY "),
-    ("--password-stdin", "echo "),
+    ("--password-stdin", PIPED),
     ("redis-cli", " -a "),
     ("sqlcmd", " -P "),
     ("rabbitmqctl", " add_user "),
@@ -207,8 +210,11 @@ impl<'t> TextScanner<'t> {
                     continue;
                 }
                 *seen = true;
-                if let Some(start) = text.find(marker) {
-                    let value = line.start + start + marker.len();
+
+                // An earlier option belongs to another command, as in `sudo -u deploy curl`.
+                let from = if *marker == PIPED { 0 } else { at };
+                if let Some(start) = text[from..].find(marker) {
+                    let value = line.start + from + start + marker.len();
                     self.add(word, NameKind::Related, Separator::Equals, value, position);
                 }
             }

@@ -119,6 +119,19 @@ impl<'p> ResourceSettings<'p> {
         !paths.is_empty() && !paths.iter().any(|path| is_same_name(&path.first_name(), first))
     }
 
+    /// Whether a setting is unknown only because the `awscc` provider computes whatever the configuration omits.
+    pub fn is_left_to_cloud_control(&self, name: &str) -> bool {
+        if !self.change.r#type.starts_with("awscc_") || self.planned(name) != [Setting::Unknown] {
+            return false;
+        }
+
+        let first = self.resource_type.path_of(name).split('.').next().unwrap_or(name);
+        match &self.change.configured {
+            Some(configured) => !configured.iter().any(|property| is_same_name(property, first)),
+            None => self.prior(name).iter().all(|value| value.visible() == Some("null")),
+        }
+    }
+
     /// Whether a top-level attribute is added, or anything in it changes, even a value that the input does not print.
     pub fn is_edited(&self, name: &str) -> bool {
         let mut unprinted = self.change.hidden_changes.iter().map(|(path, _)| path.first_name());

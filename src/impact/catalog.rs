@@ -1,5 +1,6 @@
 //! Looks up a resource type in the provider facts, which use Terraform's names.
 
+use super::cloud_control;
 use super::facts::{
     CATEGORIES, Category, GUARDS, Guard, LossyDeletion, LossyUpdate, MigrationStep, TYPES, TypeList, Variant,
 };
@@ -54,6 +55,10 @@ impl ResourceType {
     }
 
     pub fn new(tool: &str, name: &str) -> ResourceType {
+        if let Some(resolved) = cloud_control::template_type(name) {
+            return ResourceType::new(cloud_control::TOOL, &resolved);
+        }
+
         let TypeNames { names, is_native } = TypeNames::new(TOOLS.get(tool), name);
         let paths = TOOLS.get(tool).and_then(|tool| tool.settings.get(&names[0]));
         let mut found = ResourceType {

@@ -29,12 +29,8 @@ pub fn policy_stake(plan: &ReviewedPlan, id: ChangeId, action: Action) -> Option
     }
 
     // A policy that moves to another address is destroyed and created.
-    let is_predecessor = |other: &ChangeId| {
-        plan.happens(*other) == Action::Delete
-            && plan.changes()[*other].r#type == change.r#type
-            && plan.has_same_parents(*other, id)
-    };
-    let old = plan.ids().find(is_predecessor).map_or_else(Vec::new, |old| {
+    let predecessor = plan.predecessor(id, &|each| plan.parent_names(each));
+    let old = predecessor.map_or_else(Vec::new, |old| {
         ResourceSettings::new(&plan.changes()[old], &resource_type, plan.resource_values(old))
             .prior(&update.property)
     });

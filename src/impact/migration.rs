@@ -1,6 +1,6 @@
 //! Selects the migration steps that apply to one resource.
 
-use super::assess;
+use super::assess_action;
 use super::attributes::ResourceSettings;
 use super::catalog::ResourceType;
 use super::deletion::evaluate;
@@ -16,7 +16,8 @@ pub fn migration_steps(
     index: ChangeId,
     is_encryption: bool,
 ) -> Option<Vec<&'static str>> {
-    let stake = assess(plan, index)?.1?;
+    // What an update in place would delete is not migrated.
+    let stake = assess_action(plan, index, plan.happens(index))?.1?;
     let needs_no_copy = matches!(stake.caveat, Some(StakeCaveat::Edited | StakeCaveat::Reattached));
     if stake.holds_data != HoldsData::Surely || stake.ending == Ending::Kept || needs_no_copy {
         return None;

@@ -5,12 +5,14 @@
 mod attributes;
 mod catalog;
 mod caveat;
+mod cloud_control;
 mod ddl;
 mod deletion;
 mod expiry;
 mod facts;
 mod fate;
 mod lifecycle_policy;
+mod log_retention;
 mod migration;
 mod spelling;
 mod stated_type;
@@ -36,37 +38,61 @@ const UPLOAD_NOTE: &str = "It was uploaded from the configuration";
 
 const SNAPSHOT_NOTE: &str = "A final snapshot is taken";
 
+/// An impact, and its details if the type is known.
+type Assessed = (Impact, Option<Stake>);
+
 /// Returns the impact of a change and its details, or `None` if it has no impact.
-pub fn assess(plan: &ReviewedPlan, id: ChangeId) -> Option<(Impact, Option<Stake>)> {
+pub fn assess(plan: &ReviewedPlan, id: ChangeId) -> Option<Assessed> {
     let change = plan.change(id).filter(|change| change.section != Section::Output)?;
     let action = plan.happens(id);
     let mut found = assess_action(plan, id, action);
-    if let Some(stake) = lifecycle_policy::policy_stake(plan, id, action) {
+    if let Some((data_loss, stake)) = stake_of_other_object(plan, id, action) {
         let impact = found.map(|(impact, _)| impact).unwrap_or_default();
-        found = Some((Impact { data_loss: data_loss(&stake), ..impact }, Some(stake)));
+        found = Some((Impact { data_loss, ..impact }, Some(stake)));
     }
     if change.is_type_inferred {
         return found.map(with_uncertain_type);
     }
-    if change.certainty != Some(Certainty::Possible) {
-        return found;
+
+    let is_conditional = change.certainty == Some(Certainty::Possible);
+    let may_be_update = action == Action::Update || (is_conditional && action == Action::Replace);
+    if may_be_update && action != Action::Update {
+        found = gravest_outcome(found, assess_action(plan, id, Action::Update));
+    }
+    if may_be_update && change.has_unknown_effect && !plan.has_happened(change) {
+        found = Some(with_unknown_effect(found.unwrap_or_default()));
     }
 
-    let (mut impact, mut stake) = found?;
-    // A conditional replacement is otherwise an update, which can delete data too.
-    if action == Action::Replace
-        && let Some((update, lost)) = assess_action(plan, id, Action::Update)
-        && update.data_loss == DataLoss::Yes
-    {
-        if impact.data_loss != DataLoss::Yes || stake.is_none() {
-            stake = lost;
-        }
-        impact.data_loss = DataLoss::Yes;
-    }
-    if impact.data_loss == DataLoss::Yes {
+    let (mut impact, stake) = found?;
+    if is_conditional && impact.data_loss == DataLoss::Yes {
         impact.data_loss = DataLoss::Possible;
     }
     Some((impact, stake))
+}
+
+/// The data that a policy or a retention setting deletes from the object to which it applies.
+fn stake_of_other_object(plan: &ReviewedPlan, id: ChangeId, action: Action) -> Option<(DataLoss, Stake)> {
+    let of_policy = lifecycle_policy::policy_stake(plan, id, action).map(|stake| (data_loss(&stake), stake));
+    of_policy.or_else(|| log_retention::retention_stake(plan, id, action))
+}
+
+/// A conditional replacement is otherwise an update, which can delete data even if the replacement would retain it.
+fn gravest_outcome(replacement: Option<Assessed>, update: Option<Assessed>) -> Option<Assessed> {
+    let Some((_, lost_in_update)) = update.filter(|(impact, _)| impact.data_loss == DataLoss::Yes) else {
+        return replacement;
+    };
+
+    let (impact, stake) = replacement.unwrap_or_default();
+    let is_lost_anyway = impact.data_loss == DataLoss::Yes && stake.is_some();
+    Some((Impact { data_loss: DataLoss::Yes, ..impact }, if is_lost_anyway { stake } else { lost_in_update }))
+}
+
+/// A stake that promises a safeguard says nothing about the update.
+fn with_unknown_effect((impact, stake): Assessed) -> Assessed {
+    if impact.data_loss == DataLoss::No {
+        return (Impact { data_loss: DataLoss::Possible, unknown_type: true, ..impact }, None);
+    }
+    (Impact { unknown_type: true, ..impact }, stake)
 }
 
 /// Describes the data that a stateful type may store.
@@ -77,7 +103,7 @@ pub fn data_of_type(tool: &str, name: &str) -> Option<&'static str> {
 }
 
 /// An inferred type can warn of a loss, but can neither confirm nor rule one out.
-fn with_uncertain_type((impact, stake): (Impact, Option<Stake>)) -> (Impact, Option<Stake>) {
+fn with_uncertain_type((impact, stake): Assessed) -> Assessed {
     let unknown_type = impact.destruction != Destruction::Never;
     let is_loss = impact.data_loss != DataLoss::No;
     let data_loss = if unknown_type || is_loss { DataLoss::Possible } else { DataLoss::No };
@@ -85,7 +111,7 @@ fn with_uncertain_type((impact, stake): (Impact, Option<Stake>)) -> (Impact, Opt
     (Impact { data_loss, unknown_type, ..impact }, stake)
 }
 
-fn assess_action(plan: &ReviewedPlan, id: ChangeId, action: Action) -> Option<(Impact, Option<Stake>)> {
+fn assess_action(plan: &ReviewedPlan, id: ChangeId, action: Action) -> Option<Assessed> {
     let change = &plan.changes()[id];
     let is_retained =
         action == Action::Forget && change.old_object == OldObject::Survives && !change.is_removal_requested;
@@ -125,8 +151,8 @@ fn assess_action(plan: &ReviewedPlan, id: ChangeId, action: Action) -> Option<(I
 /// The impact on a retained or backed-up object that only its tool knows to be stateful.
 fn stated_safeguard(
     change: &ResourceChange,
-    assessed: Option<&(Impact, Option<Stake>)>,
-) -> Option<(Impact, Option<Stake>)> {
+    assessed: Option<&Assessed>,
+) -> Option<Assessed> {
     let stake = assessed.and_then(|(_, stake)| stake.as_ref());
     if !change.tool.lists_own_resources || stake.is_some_and(|stake| stake.holds_data == HoldsData::Surely) {
         return None;
@@ -164,7 +190,7 @@ fn assess_type(
     id: ChangeId,
     action: Action,
     resource_type: &ResourceType,
-) -> Option<(Impact, Option<Stake>)> {
+) -> Option<Assessed> {
     let change = &plan.changes()[id];
     // Provider behavior is predicted only for an action that a tool has yet to apply. In a list, the rules may supply it.
     let has_action = change.stated.is_some() || change.tool.lists_own_resources;
@@ -190,7 +216,7 @@ impl<'a> TypedChange<'a> {
         ResourceSettings::new(self.change, self.resource_type, self.plan.resource_values(self.id))
     }
 
-    fn assess_update(&self) -> Option<(Impact, Option<Stake>)> {
+    fn assess_update(&self) -> Option<Assessed> {
         let settings = LazyCell::new(|| self.settings());
         let updates = self.resource_type.updates.iter();
         let stake =
@@ -202,7 +228,7 @@ impl<'a> TypedChange<'a> {
         Some((Impact { data_loss: data_loss(&stake), ..Impact::default() }, Some(stake)))
     }
 
-    fn assess_destruction(&self) -> Option<(Impact, Option<Stake>)> {
+    fn assess_destruction(&self) -> Option<Assessed> {
         let destruction =
             if self.change.deferred.is_some() { Destruction::Deferred } else { Destruction::Now };
         let without_loss = Impact { destruction, ..Impact::default() };
@@ -229,7 +255,7 @@ impl<'a> TypedChange<'a> {
     }
 
     /// The impact of deleting the old object. Without a stake, any data that it may hold is a possible loss.
-    fn assess_deletion(&self, destruction: Destruction) -> (Impact, Option<Stake>) {
+    fn assess_deletion(&self, destruction: Destruction) -> Assessed {
         let resource_type = self.resource_type;
         let settings = LazyCell::new(|| self.settings());
         let indirect =

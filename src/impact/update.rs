@@ -25,6 +25,7 @@ pub fn update_stake(
 
     let is_unchanged =
         old == new && (!old.contains(&Setting::Unknown) || settings.is_stated_unchanged(&update.property));
+    let is_unchanged = is_unchanged || settings.is_left_to_cloud_control(&update.property);
     let safeguard = update.unless.as_ref().map_or_else(Vec::new, |name| settings.planned(name));
     if is_unchanged || safeguard.iter().any(|value| is_on(value) == Some(true)) {
         return None;
@@ -91,7 +92,7 @@ fn is_on(value: &Setting) -> Option<bool> {
 }
 
 /// Compares the periods of repeated rules in ascending order, because a plan does not say which old rule became which new one.
-fn is_shortened(update: &LossyUpdate, settings: &ResourceSettings, old: &[Setting], new: &[Setting]) -> bool {
+pub fn is_shortened(update: &LossyUpdate, settings: &ResourceSettings, old: &[Setting], new: &[Setting]) -> bool {
     let default = update.default.map_or(f64::INFINITY, f64::from);
     let count = old.len().max(new.len()).max(1);
     let periods = |values: &[Setting], keeps_zero: bool, unset: f64| {

@@ -52,6 +52,8 @@ pub struct ResourceChange {
     pub is_stateful: Option<bool>,
     /// Whether the input shows that the resource only groups others, as a Pulumi component or stack does.
     pub is_component: bool,
+    /// Whether an update may do anything: it makes an arbitrary API call, or the tool could not ask the provider about it.
+    pub has_unknown_effect: bool,
     /// Whether the log of an update says that this step failed.
     pub has_failed: bool,
     /// Where the tool says that a deleted resource could be moved instead, as `Stack.LogicalId`.
@@ -345,6 +347,7 @@ impl ResourceChange {
             is_type_inferred: false,
             is_stateful: None,
             is_component: false,
+            has_unknown_effect: false,
             has_failed: false,
             stated_move: None,
             secrets_follow_moves: false,

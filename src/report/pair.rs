@@ -117,6 +117,7 @@ impl ReviewedPair {
             Some(_) => PlanMetadata::default(),
             None => metadata_with_hidden_keys(&marked, &aligned),
         };
+        let plan_metadata = PlanMetadata { wrapper_kind: aligned.wrapper_kind, ..plan_metadata };
         let plan_metadata = Rc::new(with_excerpt_metadata(plan_metadata, excerpt, &aligned, &rules.rules));
         let decision =
             Rc::new(ResourceDecision::with_lists(&documents, in_force, options, plan_metadata, lists));

@@ -13,7 +13,6 @@ use crate::schema::{
     Action, ChangedBy, FieldAction, Finding, FindingDetail, Grade, Group, Outcome, PropertyDiff,
     ReallyChanges, Resource, SuggestedOutcomes, UnlistedKeys, UnlistedKind, Verdict,
 };
-use crate::secret_names::NameKind;
 use crate::secrets::SecretTexts;
 use json_diff::diff::GAP;
 use json_diff::path::Path;
@@ -51,7 +50,11 @@ impl ReviewedResource {
             let mut texts = SecretTexts::default();
             if !self.explained.display.has_credentials {
                 for document in [&self.documents.old, &self.documents.new] {
-                    texts.add_credentials(document, document.root(), NameKind::Plain);
+                    texts.add_credentials(
+                        document,
+                        document.root(),
+                        self.decision().plan_metadata.wrapper_kind,
+                    );
                 }
             }
             texts

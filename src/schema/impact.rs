@@ -14,7 +14,7 @@ pub struct Impact {
     /// `yes`: data is deleted without a backup, assuming the worst for hidden settings. `possible`: the
     /// object may be stateful, or the action that deletes its data is conditional.
     pub data_loss: DataLoss,
-    /// Whether the object is destroyed and its type has no data-loss coverage.
+    /// Whether the object is destroyed and its type has no data-loss coverage, or the effect of an update is not known.
     pub unknown_type: bool,
 }
 

@@ -40,6 +40,8 @@ pub struct Masking {
     /// Paths that the tool does not display, whether or not they are sensitive.
     hidden: PatternSet,
     r#type: String,
+    /// The kind of the documents themselves, which is that of their removed wrappers.
+    root_kind: NameKind,
 }
 
 /// A value and its document.
@@ -55,6 +57,7 @@ impl Masking {
             follows_moves: false,
             hidden: PatternSet::default(),
             r#type: r#type.to_owned(),
+            root_kind: NameKind::Plain,
             revealed_texts: reveal.to_vec(),
             revealed: reveal
                 .iter()
@@ -66,7 +69,12 @@ impl Masking {
 
     /// Also masks the paths that the plan's tool does not display, and reads indexes as its marks mean them.
     pub fn in_plan(self, metadata: &PlanMetadata) -> Masking {
-        Masking { hidden: metadata.hidden.clone(), follows_moves: metadata.secrets_follow_moves, ..self }
+        Masking {
+            hidden: metadata.hidden.clone(),
+            follows_moves: metadata.secrets_follow_moves,
+            root_kind: metadata.wrapper_kind,
+            ..self
+        }
     }
 
     /// The marks that apply to a path. A selector does not say which index its element has.
@@ -225,7 +233,8 @@ impl Masking {
         }
 
         let path = context.path();
-        self.revealed.cover(&path) || (path.has_hidden_parent() && self.revealed_texts.contains(&path.to_string()))
+        self.revealed.cover(&path)
+            || (path.has_hidden_parent() && self.revealed_texts.contains(&path.to_string()))
     }
 
     /// The same, ignoring `reveal`.
@@ -342,12 +351,12 @@ impl Masking {
     }
 
     fn kind_of(&self, context: &SiteContext) -> NameKind {
-        site_kind(context).max(self.kind_of_property(|| context.property()))
+        site_kind(context, self.root_kind).max(self.kind_of_property(|| context.property()))
     }
 
     fn kind_at(&self, document: &Document, path: &Path) -> NameKind {
         let steps = path.0.iter().enumerate();
-        steps.fold(self.kind_of_property(|| path.first_name()), |kind, (depth, step)| {
+        steps.fold(self.kind_of_property(|| path.first_name()).max(self.root_kind), |kind, (depth, step)| {
             let node = |depth| node_at(document, &Path(path.0[..depth].to_vec()));
             match step {
                 Step::Key(key) if NameKind::depends_on_siblings(key) => {
@@ -369,9 +378,9 @@ fn sides<'d>(context: &SiteContext<'d>) -> [Option<ValueIn<'d>>; 2] {
 }
 
 /// Classifies a site by the names on its path, and takes the stricter of the two sides.
-fn site_kind(context: &SiteContext) -> NameKind {
+fn site_kind(context: &SiteContext, root_kind: NameKind) -> NameKind {
     let (paths, pairs) = (&context.differences.paths, &context.differences.pairs);
-    let mut kind = paths.path(pairs, PathId::ROOT).0.iter().fold(NameKind::Plain, |kind, step| match step {
+    let mut kind = paths.path(pairs, PathId::ROOT).0.iter().fold(root_kind, |kind, step| match step {
         Step::Key(key) => kind.member(key),
         _ => kind.unnamed_part(),
     });
@@ -404,7 +413,7 @@ fn site_kind(context: &SiteContext) -> NameKind {
 /// Records the credentials among the differences of two documents. Searching all of both would take longer than comparing them.
 pub fn add_differing_credentials(texts: &mut SecretTexts, decision: &ResourceDecision) {
     for (_, context) in decision.contexts(SiteDecision::is_finding) {
-        let kind = site_kind(&context);
+        let kind = site_kind(&context, decision.plan_metadata.wrapper_kind);
         for (document, node) in sides(&context).into_iter().flatten() {
             texts.add_credentials(document, node, kind);
         }

@@ -5,6 +5,7 @@
 
 use super::effect::insert_sorted;
 use crate::schema::{Action, Certainty, Outcome};
+use crate::secret_names::NameKind;
 use json_diff::path::Path;
 use json_diff::path_set::PatternSet;
 use std::collections::BTreeSet;
@@ -57,6 +58,8 @@ pub struct PlanMetadata {
     pub has_elided_values: bool,
     /// The input is a line diff that does not show the parents of some keys.
     pub has_hidden_parents: bool,
+    /// What the names of the wrappers that were removed from two documents say about all of their values.
+    pub wrapper_kind: NameKind,
 }
 
 /// The meaning of the new document.

@@ -32,7 +32,8 @@ pub fn reference_words(context: &SiteContext) -> Option<ReferenceWords> {
     let id = equal.iter().find(|(key, _)| is_id(key, object));
     // A number can happen to equal any count or size.
     let is_same_string = |value: &Cursor| [value.kind(), scalar.kind()] == [NodeKind::String; 2];
-    let (key, value) = id.or_else(|| equal.iter().find(|(_, value)| is_same_string(value)))?;
+    let (key, value) =
+        id.or_else(|| equal.iter().find(|(key, value)| is_same_string(value) && !is_class(key)))?;
 
     let argument = if key == "id" { String::new() } else { names_as_written(std::slice::from_ref(key)) };
     let mut terms = vec![Term::new(Word::Equality(EqualityWord::Ref), &argument)];
@@ -40,6 +41,12 @@ pub fn reference_words(context: &SiteContext) -> Option<ReferenceWords> {
         terms.push(Term::new(Word::Equality(EqualityWord::Integer), ""));
     }
     Some(ReferenceWords { terms, same_if: if id.is_some() { REF_CONDITION } else { MEMBER_CONDITION } })
+}
+
+/// Many objects share such a member, so a rule for it would hide a change of the others.
+fn is_class(key: &str) -> bool {
+    let name = fold_name(key);
+    ["type", "kind", "class", "category", "mode", "state", "status"].iter().any(|word| name.ends_with(word))
 }
 
 /// Beside `id`, a key such as `site_id` identifies another object.

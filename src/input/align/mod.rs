@@ -10,11 +10,12 @@ mod wrappers;
 use crate::providers::facts::{AppliedFacts, StatedType, stated_type};
 use crate::rules::Rules;
 use crate::schema::{FactLookup, Input};
+use crate::secret_names::NameKind;
 use crate::syntax::cursor::Cursor;
 use crate::tools::common::edit::edited;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, Limits, MappedOffset, Origin, Source};
-use json_diff::path::Path;
+use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
 use json_diff::sort::Order;
 use std::collections::BTreeSet;
@@ -38,6 +39,8 @@ pub struct AlignedPair {
     pub old_root: Path,
     /// The location of the new document's attributes in its input.
     pub new_root: Path,
+    /// What the names of the removed wrappers say about the values inside them.
+    pub wrapper_kind: NameKind,
     /// Whether a nested object was merged with all keys around it, as opposed to taking their place.
     pub is_merged: bool,
     /// Whether keys of the old document were renamed or moved, apart from unwrapping.
@@ -59,6 +62,7 @@ impl AlignedPair {
             moves: Vec::new(),
             old_root: Path::default(),
             new_root: Path::default(),
+            wrapper_kind: NameKind::Plain,
             is_merged: false,
             has_converted_keys: false,
             outer_keys: Vec::new(),
@@ -163,6 +167,22 @@ impl AlignedPair {
 
     fn roots(&self) -> [Cursor<'_>; 2] {
         [OLD, NEW].map(|side| Cursor::root(&self.documents[side]))
+    }
+
+    /// Records what the names on a path say about its value, before that value takes the place of its document.
+    fn remember_names(&mut self, side: usize, path: &Path) {
+        let document = &self.documents[side];
+        let mut kind = NameKind::Plain;
+        let mut parent = Some(document.root());
+
+        for step in &path.0 {
+            kind = match (step, parent) {
+                (Step::Key(key), Some(map)) => kind.member_in(document, map, key),
+                _ => kind.unnamed_part(),
+            };
+            parent = parent.and_then(|parent| Path(vec![step.clone()]).find_in(document, parent));
+        }
+        self.wrapper_kind = self.wrapper_kind.max(kind);
     }
 
     /// Edits one document. Returns `None` if the result is not valid.

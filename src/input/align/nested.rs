@@ -115,7 +115,10 @@ impl AlignedPair {
         let documents = self.documents.clone();
         let roots = documents.each_ref().map(|document| Cursor::root(document));
         let object_at = |side: usize, keys: [&str; 2]| {
-            let value = roots[side].get(keys[0])?.get(keys[1]).filter(|value| value.is_map() && value.length() > 0)?;
+            let value = roots[side]
+                .get(keys[0])?
+                .get(keys[1])
+                .filter(|value| value.is_map() && value.length() > 0)?;
             let path = Path(keys.iter().map(|key| Step::Key((*key).to_owned())).collect());
             Some(NestedObject { side, path, value, shared: BTreeMap::new(), is_tainted: false })
         };
@@ -144,6 +147,7 @@ impl AlignedPair {
             }
         }
         kept.push(value.range().start + 1..value.range().end - 1);
+        self.remember_names(*side, path);
         self.edit(*side, keeping_members(root.range(), kept))?;
 
         let compared = if outer_keys.is_empty() { "is" } else { "and the shared top-level keys are" };

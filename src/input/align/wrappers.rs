@@ -99,6 +99,7 @@ impl AlignedPair {
             let Some(Wrapper { path, .. }) = wrapper else { continue };
             let edits =
                 vec![(outer.start..inner.start, String::new()), (inner.end..outer.end, String::new())];
+            self.remember_names(side, &path);
             self.edit(side, edits)?;
             let message = format!("only `{path}` is compared, because the documents have different shapes");
             self.note(side, message);

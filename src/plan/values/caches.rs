@@ -2,7 +2,7 @@
 
 use crate::plan::id::ChangeId;
 use crate::schema::EditSource;
-use std::cell::OnceCell;
+use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Maps each change that destroys a shared object to another change that holds it.
@@ -43,4 +43,6 @@ pub(super) struct PartIndexes {
     /// The addresses to which updated and replaced resources refer.
     pub used_by_existing: OnceCell<BTreeSet<String>>,
     pub attaches_to_existing: OnceCell<bool>,
+    /// For each type, its deleted resources by what they apply to.
+    pub deleted_by_identity: RefCell<BTreeMap<String, BTreeMap<Vec<String>, ChangeId>>>,
 }

@@ -139,13 +139,36 @@ impl ReviewedPlan {
 
     /// Whether a created resource names the same parents as a destroyed one. An unknown parent is never the same.
     pub fn has_same_parents(&self, destroyed: ChangeId, created: ChangeId) -> bool {
-        let (Some(old), Some(new)) = (self.documents(destroyed), self.documents(created)) else {
-            return false;
-        };
-        let names = |index: ChangeId, values: &Document| -> Option<Vec<String>> {
-            parent_references(&self.changes()[index], values).into_iter().map(|parent| parent.name).collect()
-        };
-        names(destroyed, &old.old).is_some_and(|before| Some(before) == names(created, &new.new))
+        self.parent_names(destroyed).is_some_and(|before| Some(before) == self.parent_names(created))
+    }
+
+    /// The parents that a deleted resource had, or that any other one gets. `None` if one is unknown.
+    pub fn parent_names(&self, index: ChangeId) -> Option<Vec<String>> {
+        let documents = self.documents(index)?;
+        let values = if self.happens(index) == Action::Delete { &documents.old } else { &documents.new };
+        parent_references(&self.changes()[index], values).into_iter().map(|parent| parent.name).collect()
+    }
+
+    /// The first deleted resource with the type and the identity of a created one. All callers must identify a type alike,
+    /// because its deleted resources are indexed once.
+    pub fn predecessor(
+        &self,
+        created: ChangeId,
+        identity: &dyn Fn(ChangeId) -> Option<Vec<String>>,
+    ) -> Option<ChangeId> {
+        let r#type = &self.changes()[created].r#type;
+        let is_deleted =
+            |id: &ChangeId| self.happens(*id) == Action::Delete && self.changes()[*id].r#type == *r#type;
+
+        let mut by_type = self.values.parts.deleted_by_identity.borrow_mut();
+        let deleted = by_type.entry(r#type.clone()).or_insert_with(|| {
+            let mut index = BTreeMap::new();
+            for id in self.ids().filter(is_deleted).rev() {
+                index.extend(identity(id).map(|identity| (identity, id)));
+            }
+            index
+        });
+        deleted.get(&identity(created)?).copied()
     }
 
     /// Whether the plan writes the content of a replaced secret again.

@@ -21,6 +21,8 @@ const PUBLIC_KEYS: [&str; 2] = ["NoEcho", "Type"];
 pub struct DeclarationMasks {
     /// The parameters that either side declares `NoEcho`.
     pub no_echo: BTreeSet<String>,
+    /// Whether the input omits resources and declarations, so that any string may supply a password or be compared with one.
+    pub has_unseen_uses: bool,
     /// The credentials in the stack's properties, with a marker for each declaration that supplies a part of one.
     credentials: Vec<String>,
 }
@@ -56,12 +58,33 @@ impl DeclarationMasks {
         let mut sentences: Vec<String> = values
             .iter()
             .take(MAX_LISTED)
-            .map(|value| value.sentence(self.kind_of(edit, value, sides)))
+            .map(|value| {
+                value.sentence(self.kind_of(edit, value, sides), self.may_be_secret(edit.0, value, sides))
+            })
             .collect();
         if values.len() > MAX_LISTED {
             sentences.push(format!("Other changed values: {}", values.len() - MAX_LISTED));
         }
         sentences
+    }
+
+    /// Whether a value has a string whose uses are not all known. A parameter of type `Number` may write its default as one.
+    fn may_be_secret(
+        &self,
+        declaration: Declaration,
+        value: &ChangedValue,
+        declarations: [&Expr; 2],
+    ) -> bool {
+        // The entries of a mapping have names, which say what they hold.
+        if declaration == Declaration::Mapping {
+            return false;
+        }
+
+        let is_public = matches!(value.keys[..], [key] if PUBLIC_KEYS.contains(&key) || key == "Description");
+        let is_numeric = declarations.iter().all(|side| side.get("Type").scalar() == Some("Number"));
+        let has_string =
+            value.sides.iter().any(|side| side.contains(&|inner| matches!(inner, Expr::Text(_))));
+        self.has_unseen_uses && has_string && !is_public && !is_numeric
     }
 
     fn kind_of(
@@ -121,7 +144,7 @@ fn collect_changes<'v>([old, new]: [&'v Expr; 2], keys: &[&'v str], found: &mut 
 
 impl ChangedValue<'_> {
     /// A credential on either side hides both, because the other may be its predecessor.
-    fn sentence(&self, kind: NameKind) -> String {
+    fn sentence(&self, kind: NameKind, may_be_secret: bool) -> String {
         let path = if self.keys.is_empty() { "It".to_owned() } else { quoted(&self.keys.join(".")) };
         let is_hidden =
             kind == NameKind::Data || self.sides.iter().any(|side| !credentials_of(side, kind).is_empty());
@@ -129,6 +152,7 @@ impl ChangedValue<'_> {
 
         match self.sides {
             _ if is_hidden => format!("{path} changes (sensitive value)"),
+            _ if may_be_secret => format!("{path} changes (not shown, because it may be a credential)"),
             [Expr::Absent, _] => format!("{path} is set to {new}"),
             [_, Expr::Absent] => format!("{path} was {old}, and is removed"),
             _ => format!("{path} changes from {old} to {new}"),

@@ -1,5 +1,6 @@
 //! Converts the transitions of a stack to the plan model.
 
+use super::sdk_calls::makes_unknown_call;
 use super::difference::{Differ, Symbol};
 use super::display::Formatter;
 use super::parameters::StackParameters;
@@ -88,6 +89,7 @@ impl StackEmitter<'_> {
             certainty: Some(certainty(resource.chance)),
             other_reasons: resource.reason.into_iter().filter(|reason| *reason == TYPE_CHANGE).collect(),
             old_object: resource.old_object(),
+            has_unknown_effect: makes_unknown_call(resource),
             settings: Rc::new(resource.old.as_deref().map(disks::settings).unwrap_or_default()),
             replace_paths: resource.forced_by.iter().map(|(path, _)| replace_path(path, resource)).collect(),
             ..ResourceChange::new(&PROFILE, Section::Planned, resource.id.clone(), r#type)

@@ -1,13 +1,10 @@
 //! Rules out replacements by settings that did not change. Only templates show those: `cdk diff` omits them.
 
 use super::difference::Differ;
+use super::sdk_calls::sdk_call;
 use super::transition::Definition;
 use super::value::Expr;
 use crate::model::Truth;
-use serde_json::Value;
-
-/// Stands for a part of a string that is not known offline.
-const SYMBOL: &str = "${}";
 
 /// Whether a type's conditional replacements depend on a flag that is off on both sides, as `WillReplace` is for a scaling group.
 pub fn declines_replacement(sides: [&Definition; 2]) -> bool {
@@ -40,17 +37,11 @@ pub fn repeats_physical_id([old, new]: [&Definition; 2], differ: Differ) -> bool
     ids.iter().all(|id| id.is_some() && *id == ids[0])
 }
 
-/// Reads `{"service": "SSM", "action": "putParameter", "physicalResourceId": {"id": "flag"}}`. Early releases do not encode it as a string.
+/// Reads the ID in `{"service": "SSM", "action": "putParameter", "physicalResourceId": {"id": "flag"}}`.
 fn literal_id(call: &Expr) -> Option<String> {
-    let json: String = match call {
-        Expr::Map(_) => call.to_json(),
-        _ => call.parts().iter().map(|part| part.scalar().unwrap_or(SYMBOL)).collect(),
-    };
-    let call: Value = serde_json::from_str(&json).ok()?;
-
-    let is_sdk_call = call["service"].is_string() && call["action"].is_string();
+    let call = sdk_call(call)?;
     let physical_id = &call["physicalResourceId"];
     let id = physical_id["id"].as_str()?;
     let is_literal = !id.contains("${") && !id.contains("{{resolve:");
-    (is_sdk_call && is_literal && physical_id["responsePath"].is_null()).then(|| id.to_owned())
+    (is_literal && physical_id["responsePath"].is_null()).then(|| id.to_owned())
 }

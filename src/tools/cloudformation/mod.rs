@@ -36,6 +36,7 @@ mod regrouping;
 mod renames;
 mod revisions;
 mod schemas;
+mod sdk_calls;
 mod ssm;
 pub mod stack;
 mod template;

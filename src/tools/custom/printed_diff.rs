@@ -88,7 +88,7 @@ fn diff_lines(text: &str) -> Option<PrintedSides> {
     // The old values count as state only if every line also prints a new value.
     let mut is_state = true;
 
-    for line in text.lines() {
+    for line in text.split(['\n', '\r']) {
         let Some((_, rest)) = line.split_once("DIFF ") else { continue };
         match values(rest) {
             Some((key, before, after)) => {

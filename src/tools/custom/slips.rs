@@ -7,6 +7,12 @@ use std::collections::BTreeSet;
 
 const SIDES: [&str; 2] = ["old", "new"];
 
+/// A member whose name starts with one of these words is probably an old side.
+const OLD_SIDE_WORDS: [&str; 12] = [
+    "actual", "before", "current", "deployed", "existing", "live", "old", "olds", "prev", "previous",
+    "prior", "state",
+];
+
 /// Only the first objects are compared, which keeps the time linear.
 const MAX_FIELDS: usize = 50;
 
@@ -23,6 +29,20 @@ impl EntryField {
     /// Whether either has most of the other's keys.
     fn resembles(&self, other: &EntryField) -> bool {
         2 * self.keys.intersection(&other.keys).count() > self.keys.len().min(other.keys.len())
+    }
+
+    /// Recognizes `before`, `priorInputs` and `old_props`.
+    fn is_named_like_old(&self) -> bool {
+        let mut words = self.member.split(|each: char| !each.is_ascii_lowercase());
+        words.next().is_some_and(|first| OLD_SIDE_WORDS.contains(&first))
+            || OLD_SIDE_WORDS.contains(&&*self.member.to_ascii_lowercase())
+    }
+
+    /// Whether it may be the `absent` counterpart of a side.
+    fn may_be_other_side(&self, side: &EntryField, absent: &str) -> bool {
+        let is_partial_old =
+            absent == "old" && self.is_named_like_old() && !self.keys.is_disjoint(&side.keys);
+        side.keys.is_empty() || side.resembles(self) || is_partial_old
     }
 }
 
@@ -41,9 +61,8 @@ pub fn find_slip(builder: &mut PlanBuilder, entry: Cursor) -> Option<String> {
     let (sides, others): (Vec<EntryField>, Vec<EntryField>) =
         fields_of(builder, entry).into_iter().partition(|field| SIDES.contains(&&*field.member));
     if let [absent] = missing[..] {
-        let other = others
-            .iter()
-            .find(|other| sides.iter().any(|side| side.keys.is_empty() || side.resembles(other)))?;
+        let other =
+            others.iter().find(|other| sides.iter().any(|side| other.may_be_other_side(side, absent)))?;
         return Some(format!(
             "has no `{absent}`, but `{}` looks like it; rename that field, or add `{absent}: null`",
             other.path

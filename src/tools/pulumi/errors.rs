@@ -13,16 +13,20 @@ pub fn is_error(diagnostic: Cursor) -> bool {
     diagnostic.text_of("severity").as_deref() == Some("error")
 }
 
-/// The resources that an error is about, as Pulumi's table names them.
+/// The resources that a message is about, as Pulumi's table names them.
 #[derive(Default)]
-pub struct FailedResources(IndexSet<String>);
+pub struct NamedResources(IndexSet<String>);
 
-impl FailedResources {
+impl NamedResources {
     /// The stack repeats every failure.
     pub fn add(&mut self, r#type: &str, name: &str) {
         if r#type != STACK {
             self.0.insert(urn::table_name(r#type, name));
         }
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
     }
 
     /// For example " in `aws:sqs:Queue jobs`". Empty if no resource is known.
@@ -40,7 +44,7 @@ impl FailedResources {
 #[derive(Default)]
 pub struct RunErrors {
     count: usize,
-    resources: FailedResources,
+    resources: NamedResources,
 }
 
 impl RunErrors {

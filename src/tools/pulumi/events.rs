@@ -3,6 +3,7 @@
 use super::errors::{RunErrors, is_error};
 use super::preview::{PARTIAL_PREVIEW, counts_more, warns_of_partial_preview};
 use super::step::{PreviewStep, Spelling, Steps};
+use super::unchecked::UncheckedUpdates;
 use crate::syntax::cursor::{Cursor, documents};
 use crate::tools::common::builder::PlanBuilder;
 use json_diff::diagnostic::Code;
@@ -46,6 +47,10 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     builder.is_past =
         events().filter_map(|event| event.get("summaryEvent")).last().is_some_and(is_successful_update);
     steps.push_changes(builder);
+
+    let mut unchecked = UncheckedUpdates::default();
+    events().filter_map(|event| event.get("diagnosticEvent")).for_each(|each| unchecked.add_diagnostic(each));
+    builder.problems.extend(unchecked.mark(&mut builder.changes));
 }
 
 /// Reads a list of completed steps without their events, as `sst diff --json` prints it.

@@ -20,4 +20,5 @@ mod stacks;
 pub mod state;
 pub mod step;
 mod text;
+mod unchecked;
 pub mod urn;

@@ -2,6 +2,7 @@
 
 use super::errors::{RunErrors, is_error};
 use super::step::{PreviewStep, Spelling, Steps};
+use super::unchecked::UncheckedUpdates;
 use crate::syntax::cursor::{Cursor, documents};
 use crate::tools::common::builder::PlanBuilder;
 use json_diff::diagnostic::Code;
@@ -26,6 +27,7 @@ pub fn warns_of_partial_preview(diagnostic: Cursor) -> bool {
 pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     let mut steps = Steps::default();
     let mut errors = RunErrors::default();
+    let mut unchecked = UncheckedUpdates::default();
     let mut is_partial = false;
     for digest in documents(roots) {
         builder.expect_list(digest, "steps");
@@ -45,6 +47,7 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
             }
         }
         digest.elements_of("diagnostics").filter(|each| is_error(*each)).for_each(|error| errors.add(error));
+        digest.elements_of("diagnostics").for_each(|each| unchecked.add_diagnostic(each));
         is_partial |= digest.elements_of("diagnostics").any(warns_of_partial_preview);
     }
     if is_partial {
@@ -52,6 +55,7 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     }
     errors.report(builder);
     steps.push_changes(builder);
+    builder.problems.extend(unchecked.mark(&mut builder.changes));
     builder.stacks.values_mut().for_each(|stack| stack.omits_unchanged = true);
     builder.report_plan_count(roots.len());
 }

@@ -44,7 +44,7 @@ describe("the text of cdk diff", () => {
     expect([edit("Zone"), edit("DbPassword"), edit("Zone", ',"NoEcho":true')]).toMatchInlineSnapshot(`
       [
         [
-          "\`Default\` changes from \`"plum-orchard"\` to \`"fig-terrace"\`",
+          "\`Default\` changes (not shown, because it may be a credential)",
         ],
         [
           "\`Default\` changes (sensitive value)",

@@ -60,7 +60,7 @@ describe("the log retention of the CDK", () => {
   });
 
   test("another log group may replace it", () => {
-    expect(predicted(RETENTION, days(7), { ...days(7), LogGroupName: "other" })).toBe("replace, no");
+    expect(predicted(RETENTION, days(7), { ...days(7), LogGroupName: "other" })).toBe("replace, possible");
   });
 });
 

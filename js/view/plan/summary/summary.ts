@@ -247,9 +247,15 @@ function groupImpact(group: [Resource, ...Resource[]]): RichText {
 }
 
 export function unknownTypesText(resources: readonly Resource[]): RichText {
-  const types = typeNames(resources);
+  const isUpdate = (resource: Resource) => happensTo(resource).action === "update";
+  const updates = resources.filter(isUpdate);
+  const types = typeNames(resources.filter((resource) => !isUpdate(resource)));
+
   const names = enumerate(types, (type) => (type === "" ? ["this resource"] : code(type)));
-  return rich`It is unknown whether ${names} ${types.length === 1 ? "is" : "are"} stateful.`;
+  return joinRich([
+    types.length === 0 ? [] : rich`It is unknown whether ${names} ${types.length === 1 ? "is" : "are"} stateful.`,
+    updates.length === 0 ? [] : rich`The effect of updating ${nameList(updates)} is not known.`,
+  ]);
 }
 
 export const looksAvoidable = (resource: Resource): boolean =>

@@ -41,6 +41,7 @@ impl PrintedDeclaration {
 /// Adds notes that name the added and removed declarations, and show the values of edited ones.
 pub fn emit(declarations: &[PrintedDeclaration], resources: &Transitions, builder: &mut PlanBuilder) {
     let mut masks = DeclarationMasks::default();
+    masks.has_unseen_uses = true;
     for declaration in declarations.iter().filter(|each| each.sides.iter().any(is_no_echo)) {
         masks.no_echo.insert(declaration.name().to_owned());
         let defaults = declaration.sides.iter().map(|side| side.get("Default").clone());

@@ -130,7 +130,10 @@ fn read_run(plan: &mut TextPlan, run: &TextRun, stream_name: Option<&str>) {
         .map(|[stack, project, ..]| [project, stack].join("/"));
     let stack = plan.add_stack(from_urn.as_deref().or(run.stack).or(stream_name), &PROFILE);
     let groups = group_steps(run);
+    let first_change = plan.changes.len();
     let damage = run.first_damage.or(changes::push_changes(plan, run, &groups, stack));
+    let unchecked = run.unchecked.mark(&mut plan.changes[first_change..]);
+    plan.problems.extend(unchecked);
     if run.partial_warning.is_some() {
         plan.report(Code::PreviewPartial, PARTIAL_PREVIEW, run.partial_warning);
     }

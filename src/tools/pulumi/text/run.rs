@@ -6,9 +6,10 @@ use super::properties::{is_changed_property, marked_key};
 use super::summary::{Totals, count};
 use crate::tools::common::failure::FailureDetector;
 use crate::tools::common::log::LogLine;
-use crate::tools::pulumi::errors::FailedResources;
+use crate::tools::pulumi::errors::NamedResources;
 use crate::tools::pulumi::preview::is_partial_preview_warning;
 use crate::tools::pulumi::stacks::STACK;
+use crate::tools::pulumi::unchecked::{UncheckedUpdates, is_unchecked_warning};
 use json_diff::diagnostic::Span;
 use std::collections::BTreeSet;
 
@@ -37,11 +38,12 @@ pub struct TextRun<'t> {
     pub outputs: Vec<&'t LogLine<'t>>,
     pub totals: Option<Totals>,
     pub first_error: Option<Span>,
-    pub failed: FailedResources,
+    pub failed: NamedResources,
     /// The first line that looks like a change and could not be read.
     pub first_damage: Option<Span>,
     /// The first warning that a provider could not preview everything.
     pub partial_warning: Option<Span>,
+    pub unchecked: UncheckedUpdates,
 }
 
 impl TextRun<'_> {
@@ -126,6 +128,9 @@ pub fn runs<'t>(lines: &'t [LogLine<'t>]) -> Vec<TextRun<'t>> {
         if is_warning && is_partial_preview_warning(marked.content) {
             scanner.run.partial_warning.get_or_insert(line.span());
         }
+        if marked.content.contains("warning: ") && is_unchecked_warning(marked.content) {
+            scanner.read_unchecked_warning(marked);
+        }
 
         if scanner.read_total(marked) {
             line.claim_closing(marked.content);
@@ -154,6 +159,13 @@ impl<'t> RunScanner<'t> {
     fn is_nested(&self, line: MarkedLine) -> bool {
         matches!(self.section, RunSection::Body | RunSection::StepOutputs)
             && self.run.blocks.last().is_some_and(|block| line.column > block.column)
+    }
+
+    /// The warning is in a resource's row or among its diagnostics. `--diff` prints it without a resource.
+    fn read_unchecked_warning(&mut self, line: MarkedLine<'t>) {
+        let row = TextStep::from_row(line, RowLayout::Table).map(|row| (row.r#type, row.name));
+        let diagnosed = self.diagnosed.filter(|_| self.section == RunSection::Diagnostics);
+        self.run.unchecked.add(row.or(diagnosed));
     }
 
     /// Starts a section or a run if the line is a heading, such as `Resources:`. Returns whether it is one.
