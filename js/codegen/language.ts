@@ -2,6 +2,13 @@
 
 import type { Term } from "./terms.js";
 
+interface MainTemplates {
+  /** The function that holds the rules. */
+  rules: string;
+  /** The other exported functions. */
+  functions: readonly string[];
+}
+
 /** Definitions are templates; see template.ts. */
 export interface Language {
   /**
@@ -9,9 +16,9 @@ export interface Language {
    * key such as `default(…)` is a factory that receives the arguments.
    */
   words: Readonly<Record<string, string>>;
-  /** The exported functions, for rules that fit in lists of property names and for all others. */
-  flat: readonly string[];
-  tree: readonly string[];
+  /** For rules that fit in lists of property names, and for all others. */
+  flat: MainTemplates;
+  tree: MainTemplates;
   /** Types, constants and functions that are emitted only if they are used. */
   treeHelpers: readonly string[];
   helpers: readonly string[];

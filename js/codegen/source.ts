@@ -1,6 +1,7 @@
 // Renders a provider's state functions, its diff function and their test as a source file.
 
 import { withNamedCharacters } from "../text/strings.js";
+import { DIVIDER } from "./divider.js";
 import { type Language, namesIn, usedBy } from "./language.js";
 import { indented, valueCode } from "./layout.js";
 import type { Material } from "./material.js";
@@ -13,7 +14,9 @@ import { wrapperFeatures, wrapperLines } from "./wrappers.js";
 
 /** The definitions of a generated module, each as source code. */
 interface ModuleParts {
-  /** The rules and the exported functions. */
+  /** The function that holds the rules, unless the constants hold them all. */
+  rules: string[];
+  /** The exported functions. */
   main: string[];
   helpers: string[];
   test: string[];
@@ -33,15 +36,17 @@ export function normalizerIn(language: Language, material: Material): string {
   ];
   const opening = head.filter((lines) => lines.length > 0).map((lines) => lines.join("\n"));
 
-  const divider = commentLine(language, "Helpers. They do not depend on your keys.");
+  const declarations = parts.helpers.filter((source) => !isFunction(source));
   const sections = [
     opening.join("\n\n"),
+    ...parts.rules,
+    commentLine(language, DIVIDER),
     ...parts.main,
-    [divider, "", ...parts.helpers.filter((source) => !isFunction(source))].join("\n"),
+    declarations.join("\n"),
     ...parts.helpers.filter(isFunction),
     ...parts.test,
   ];
-  return `${sections.join(language.gap)}\n`;
+  return `${sections.filter((section) => section !== "").join(language.gap)}\n`;
 }
 
 /** Rules for top-level keys alone get the shorter flat table. Pulumi's semantics need the tree. */
@@ -76,15 +81,18 @@ function moduleParts(
   const expanded = (templates: readonly string[]) => templates.map((each) => expand(each, features, slots));
 
   const isTree = features.has("tree");
-  const main = expanded(isTree ? language.tree : language.flat);
+  const templates = isTree ? language.tree : language.flat;
+  const definitions = expanded([templates.rules, ...templates.functions]);
+  const ruleCount = isTree || features.has("form") ? 1 : 0;
   const available = [
     ...Object.values(language.words),
     ...(isTree ? language.treeHelpers : []),
     ...language.helpers,
   ];
   return {
-    main,
-    helpers: usedBy(language, main.join("\n"), expanded(available)),
+    rules: definitions.slice(0, ruleCount),
+    main: definitions.slice(ruleCount),
+    helpers: usedBy(language, definitions.join("\n"), expanded(available)),
     test: sample === null ? [] : expanded([language.test]),
   };
 }
@@ -102,8 +110,8 @@ function resultSlots(
   };
 }
 
-function importLines(language: Language, { main, helpers, test }: ModuleParts): string[] {
-  const names = namesIn(language, [...main, ...helpers, ...test].join("\n"));
+function importLines(language: Language, { rules, main, helpers, test }: ModuleParts): string[] {
+  const names = namesIn(language, [...rules, ...main, ...helpers, ...test].join("\n"));
   return Object.entries(language.imports).flatMap(([name, line]) => (names.has(name) ? line : []));
 }
 

@@ -68,6 +68,10 @@ export const neverApplied = (conclusion: Conclusion): Set<string> => pathsWith(c
 export const lacksSchema = ({ reasons }: Conclusion): boolean =>
   reasons.some(({ kind }) => kind === "no-schema");
 
+/** Whether Old may be the live resource, although CloudFormation compares two templates. */
+export const lacksTemplate = ({ reasons }: Conclusion): boolean =>
+  reasons.some(({ kind }) => kind === "no-template");
+
 const pathsWith = ({ reasons }: Conclusion, wanted: KeyReasonKind): Set<string> =>
   new Set(reasons.filter(({ kind }) => kind === wanted).map(({ path }) => path));
 

@@ -1,12 +1,13 @@
 //! The differences of two documents, each with what the rules and provider facts say about it.
 
-use super::one_sided::{OneSidedKey, OneSidedKeys};
+use super::one_sided::{OneSidedKey, OneSidedKeys, old_holds_inputs};
+use super::references::{gains_reference, has_intrinsic};
 use crate::diff::decide::SiteContext;
 use crate::providers::facts::kubernetes::{LiveOrigin, is_live_object};
 use crate::providers::facts::{AppliedFacts, Mistyped};
 use crate::report::{AssessedDifference, ReviewedPair, ReviewedResource, live_origin};
 use crate::rules::Scope;
-use crate::schema::{Classification, Coverage, KeyReasonKind, Resource, SettledBy};
+use crate::schema::{Classification, Coverage, KeyReasonKind, OldIs, PairTool, Resource, SettledBy};
 use crate::syntax::{self, cursor::Cursor};
 use json_diff::diagnostic::Code;
 use json_diff::diff::{DiffSite, PathId, PathPart};
@@ -35,6 +36,8 @@ pub struct PairDifferences<'r> {
     pub is_respelled: bool,
     /// Whether only the part of a document that seems to be the resource is compared.
     pub is_wrapper_skipped: bool,
+    /// Whether Old is a live resource and the tool is `CloudFormation`, which compares two templates instead.
+    pub is_live_against_template: bool,
     /// Whether `all` leaves out the open keys, although the outcomes of `resource` count them.
     pub omits_open_keys: bool,
     /// All but the ignored ones, in document order.
@@ -62,6 +65,8 @@ pub struct PairDifference<'r> {
     pub is_unmatched: bool,
     /// Why the values may be equal, although they would force replacement.
     pub doubt: Option<KeyReasonKind>,
+    /// Whether New has a reference, and Old may hold the value that `CloudFormation` resolved it to.
+    pub may_be_resolved: bool,
     /// Whether reverting it could weaken security.
     pub is_risky: bool,
     /// Whether it forces replacement only according to a type that the keys fit.
@@ -121,6 +126,7 @@ impl<'r> PairDifferences<'r> {
             is_unaligned: has_note(Code::ShapesDiffer),
             is_respelled: has_note(Code::KeysRespelled),
             is_wrapper_skipped: has_note(Code::WrapperSkipped),
+            is_live_against_template: pair.is_some_and(is_live_against_template),
             omits_open_keys: false,
             all,
             mistyped,
@@ -171,6 +177,7 @@ fn pair_differences<'r>(
 ) -> Vec<PairDifference<'r>> {
     let facts = pair.and_then(ReviewedPair::facts);
     let mut one_sided = pair.and_then(OneSidedKeys::new);
+    let may_hold_resolved_values = pair.is_some_and(may_be_live_against_template);
 
     let forcing = path_set(&coverage.forcing);
     let conditional = path_set(&coverage.conditional);
@@ -208,6 +215,9 @@ fn pair_differences<'r>(
         let (open_keys, new_keys): (Vec<_>, Vec<_>) =
             keys.into_iter().partition(|key| key.kind == ChangeKind::Delete);
 
+        let may_be_resolved = may_hold_resolved_values
+            && context.is_some_and(|context| context.old.is_some() && gains_reference(&context));
+
         all.push(PairDifference {
             assessed,
             context,
@@ -217,7 +227,9 @@ fn pair_differences<'r>(
             is_unlisted: is_in(&unlisted),
             is_unmatched: facts.is_some_and(|facts| facts.is_unmatched(&assessed.path))
                 && !context.is_some_and(|context| context.has_users_cost()),
+            may_be_resolved,
             doubt: match (facts, context) {
+                _ if may_be_resolved && is_in(&forcing) => Some(KeyReasonKind::Unevaluated),
                 (Some(facts), Some(context)) if is_in(&forcing) => doubt(facts, &context, &member_paths),
                 _ => None,
             },
@@ -232,6 +244,20 @@ fn pair_differences<'r>(
         });
     }
     all
+}
+
+fn may_be_live_against_template(pair: &ReviewedPair) -> bool {
+    let is_cloudformation =
+        pair.facts().is_some_and(|applied| applied.facts.tool == PairTool::CloudFormation);
+    is_cloudformation && !old_holds_inputs(pair)
+}
+
+/// A template cannot have a read-only property, such as an ARN.
+fn is_live_against_template(pair: &ReviewedPair) -> bool {
+    let is_stated = pair.resource().decision().options.old_is == Some(OldIs::State);
+    let documents = pair.documents();
+    let has_output = |applied: &AppliedFacts| applied.has_output([&documents.old, &documents.new]);
+    may_be_live_against_template(pair) && (is_stated || pair.facts().is_some_and(has_output))
 }
 
 /// The generated `diff()` drops the same keys.
@@ -324,18 +350,6 @@ fn is_repeated_in_set(facts: &AppliedFacts, context: &SiteContext) -> bool {
     facts.is_set(&host.path())
         && elements(host.documents.old, host.old)
             .is_some_and(|old| Some(old) == elements(host.documents.new, host.new))
-}
-
-/// Whether a difference is at or inside a `CloudFormation` function such as `Ref`.
-fn has_intrinsic(context: &SiteContext) -> bool {
-    let is_function = |key: &str| key == "Ref" || key.starts_with("Fn::");
-    let is_call = |document: &Document, node: Option<NodeId>| {
-        let map = node.filter(|node| document.kind(*node) == NodeKind::Map);
-        map.is_some_and(|map| document.members(map).any(|member| is_function(&document.str(member.key))))
-    };
-    context.has_key(&is_function)
-        || is_call(context.documents.old, context.old)
-        || is_call(context.documents.new, context.new)
 }
 
 fn is_equal_by_facts(context: &SiteContext) -> bool {

@@ -8,12 +8,14 @@ mod inferred;
 mod observations;
 mod one_sided;
 mod open_keys;
+mod references;
 mod verdict;
 
 pub use differences::{PairDifference, PairDifferences, host_of};
 pub use effects::add_effects;
 pub use inferred::ComparedPair;
 pub use open_keys::predict;
+pub use references::gains_reference;
 
 use crate::report::{ReviewedPair, ReviewedResource, coverage};
 use crate::schema::Resource;

@@ -42,9 +42,8 @@ impl<'p> OneSidedKeys<'p> {
     /// Returns `None` if Old is known to hold inputs, or if the documents cannot be compared key by key.
     pub fn new(pair: &'p ReviewedPair) -> Option<OneSidedKeys<'p>> {
         let reviewed = pair.resource();
-        let has_inputs = reviewed.decision().options.old_is == Some(OldIs::Inputs)
-            || is_template_entry(&pair.documents().old);
-        if has_inputs || reviewed.has_three_sides() || pair.aligned().has_note(Code::ShapesDiffer) {
+        if old_holds_inputs(pair) || reviewed.has_three_sides() || pair.aligned().has_note(Code::ShapesDiffer)
+        {
             return None;
         }
 
@@ -122,6 +121,12 @@ fn can_take_rule(context: &SiteContext, path: &Path) -> bool {
     path.0.len() <= STEPS && !path.has_hidden_parent() && !is_named_by_user(context, path)
 }
 
+/// Whether the user or the document says that Old is a configuration, and no response.
+pub fn old_holds_inputs(pair: &ReviewedPair) -> bool {
+    pair.resource().decision().options.old_is == Some(OldIs::Inputs)
+        || is_template_entry(&pair.documents().old)
+}
+
 fn is_template_entry(document: &Document) -> bool {
     of_wrapper(Cursor::root(document)).is_some_and(|stated| stated.name.contains("::"))
 }
@@ -133,9 +138,14 @@ fn is_named_by_user(context: &SiteContext, path: &Path) -> bool {
             pattern.get(path.0.len() - 1).is_some_and(|step| !matches!(step, Step::Any | Step::AnyElement));
         is_literal && pattern.iter().zip(&path.0).all(|(step, reached)| step.covers(reached))
     };
+    // A cost shows that a key of Old was an input, but not whether the service returns a key of New.
+    let is_silent = |rule: &Rule| {
+        context.site.kind == ChangeKind::Add
+            && rule.words.iter().all(|term| matches!(term.word, Word::Cost(_) | Word::Flag(_)))
+    };
     let mut rules = context.differences.rules().rules().iter();
 
-    rules.any(|rule| is_users_rule(rule) && names_key(&rule.pattern))
+    rules.any(|rule| is_users_rule(rule) && !is_silent(rule) && names_key(&rule.pattern))
         || context.differences.is_in_replace_on_changes(context.site)
 }
 

@@ -63,7 +63,7 @@ pub(super) fn predict_as_removed(differences: &PairDifferences) -> Conclusion {
         reasons,
         ..Conclusion::default()
     };
-    if differences.is_type_assumed {
+    if differences.is_type_assumed || differences.is_live_against_template {
         hedge(&mut conclusion);
     }
     if differences.is_respelled {
@@ -347,6 +347,9 @@ fn reasons(differences: &PairDifferences) -> Vec<KeyReason> {
     if kubernetes::lacks_schema(&facts.facts) {
         reasons.push(reason(String::new(), KeyReasonKind::NoSchema, ""));
     }
+    if differences.is_live_against_template || differences.all.iter().any(|each| each.may_be_resolved) {
+        reasons.push(reason(String::new(), KeyReasonKind::NoTemplate, ""));
+    }
 
     for each in &differences.all {
         let path = &each.assessed.path;
@@ -376,7 +379,7 @@ fn reasons(differences: &PairDifferences) -> Vec<KeyReason> {
     reasons
 }
 
-/// Under an assumed type, no verdict is definite.
+/// Under an assumed type, or without the previous template, no verdict is definite.
 fn hedge(conclusion: &mut Conclusion) {
     for prediction in [&mut conclusion.expected, &mut conclusion.normalized] {
         if prediction.verdict == PredictedVerdict::NoChange {

@@ -136,7 +136,7 @@ words! { (test)
         Conditional = "conditional",
         /// The provider compares the key with a function that the facts do not model.
         Suppressed = "suppressed",
-        /// A value is an intrinsic function, which is not evaluated.
+        /// A value is an intrinsic function or a dynamic reference, which is not evaluated.
         Unevaluated = "unevaluated",
         /// The old document omits a value that the service has chosen, which may be the new one.
         Unrecorded = "unrecorded",
@@ -168,6 +168,8 @@ words! { (test)
         NeverApplied = "never-applied",
         /// The facts cover only the metadata of this Kubernetes kind. The path is empty.
         NoSchema = "no-schema",
+        /// The old document may be the live resource, but `CloudFormation` compares two templates. The path is empty.
+        NoTemplate = "no-template",
         /// The new document has null where the old one has a value, which the service may have filled in.
         NullInNew = "null-in-new",
         /// Nothing differs but the order of keys, first in this object.

@@ -24,7 +24,7 @@ type Tab = "Markdown" | "Rules" | "JSON report" | "TypeScript" | "Python";
 /** The exports for every input. Code is generated only for two documents. */
 const TABS: readonly Tab[] = ["Markdown", "Rules", "JSON report"];
 
-const preview = () => shown.page.locator("pre.preview").innerText();
+const preview = () => shown.exportedText();
 const tab = (name: Tab) => shown.page.getByRole("tab", { name, exact: true });
 const suggestions = () => shown.page.getByRole("checkbox", { name: /suggestions/ });
 const done = () => shown.page.locator(".toast").innerText();
@@ -36,7 +36,7 @@ const close = () => shown.page.keyboard.press("Escape");
 async function openTab(name: Tab) {
   if ((await shown.page.locator("#export").count()) === 0) await shown.openExport("markdown");
   await tab(name).click();
-  await shown.page.locator("pre.preview").waitFor();
+  await shown.page.locator("pre.preview").first().waitFor();
 }
 
 async function openPlan(plan = terraformPlan()) {

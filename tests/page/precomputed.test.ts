@@ -97,7 +97,7 @@ describe("the page, before the module has loaded,", () => {
     await page.locator(".progress").waitFor();
     release();
     await opened;
-    expect(await page.locator("pre.preview").innerText()).toContain("diff(");
+    expect(await shown.exportedText()).toContain("diff(");
   });
 
   test("shows no verdict for a share link", async () => {

@@ -26,7 +26,8 @@ async function statementsFor(old: Props, now: Props): Promise<string[]> {
   await button("Generate diff()").click();
   for (const { language, preview } of PROVIDER_LANGUAGES) {
     await page.getByRole("tab", { name: language }).click();
-    const source = await page.locator(`pre.preview[aria-label=${language}]`).innerText();
+    await page.locator(`pre.preview[aria-label=${language}]`).waitFor();
+    const source = await shown.exportedText();
     const previews = [stored(old), applied(now, old)].map((olds) => ({ olds, news: now }));
     const [results = []] = await preview([{ source, previews }]);
 

@@ -42,7 +42,7 @@ async function pastePair(old: object, now: object) {
 
 async function exported(kind: string) {
   await shown.openExport(kind);
-  const text = await page.locator("pre.preview").innerText();
+  const text = await shown.exportedText();
   await page.keyboard.press("Escape");
   return text;
 }

@@ -1,13 +1,14 @@
 // Python templates for rules that only name top-level properties.
 
-export const FLAT = [
-  `
+export const FLAT_RULES = `
 def normalize(props: dict[str, Any]) -> dict[str, Any]:
     """Normalize properties so that equivalent values compare equal."""
     props = {name: value for name, value in props.items() if name not in IGNORED}  @ignore
     forms = $TABLE  @form
     return {name: forms[name](value) if name in forms else value for name, value in props.items()}  @form
-    return dict(props)  @!form`,
+    return dict(props)  @!form`;
+
+export const FLAT = [
   `
 def changed(old: dict[str, Any], new: dict[str, Any]) -> list[str]:
     """Return the names of the properties that changed."""

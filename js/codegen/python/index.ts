@@ -2,7 +2,7 @@
 
 import { pythonText } from "../../text/literals.js";
 import type { Language } from "../language.js";
-import { FLAT } from "./flat.js";
+import { FLAT, FLAT_RULES } from "./flat.js";
 import { FORMS } from "./forms.js";
 import { HELPERS } from "./helpers.js";
 import { RELATIONS } from "./relations.js";
@@ -12,8 +12,8 @@ import { WRAPPER_HELPERS } from "./wrappers.js";
 
 export const PYTHON: Language = {
   words: { ...FORMS, ...RELATIONS },
-  flat: [...STATE, ...FLAT],
-  tree: [TREE_RULES, ...STATE, ...TREE],
+  flat: { rules: FLAT_RULES, functions: [...STATE, ...FLAT] },
+  tree: { rules: TREE_RULES, functions: [...STATE, ...TREE] },
   treeHelpers: TREE_HELPERS,
   helpers: [...STATE_HELPERS, ...WRAPPER_HELPERS, ...HELPERS],
   test: `
@@ -42,6 +42,9 @@ def test_changed() -> None:
     "  create: CreateResult(id, outputs(props, response))",
     "  update: UpdateResult(outputs(news, response))",
     "  read:   ReadResult(id, refreshed(props, response))",
+    "",
+    "When you migrate a provider, read can get an older state. While props lacks _inputKeys, return",
+    "what your previous read returned. Otherwise a refresh drops inputs, which can cause a replacement.",
   ],
   secretOutputs: "additional_secret_outputs",
   stables: { some: "stables", none: "[]" },

@@ -5,7 +5,7 @@
 export const TREE_RULES = `
 def rules() -> dict[str, Any]:
     """Return the rules. "keys" names nested properties, "each" list elements, and "others" the rest."""
-    # computed is only for a state that outputs() did not write.  @computedScope
+    # computed ignores a key that the inputs omit only in a state that outputs() did not write.  @computedScope
     # Under write_only, outputs() stores the input instead of the response.  @writeOnly
     return $TABLE`;
 
@@ -113,9 +113,11 @@ def compare_item(old: Any, new: Any, rule: dict[str, Any]) -> int:
   `
 def action_for(old: Any, new: Any, rule: dict[str, Any]) -> int:
     """Return the action for a value that changed."""
+    # Removing an input that the service can set replaces only if it changes an immutable value around it.  @computedScope
     is_omitted = new is MISSING{{optional: or (new is None and "optional" in rule)}}  @computedScope
-    if is_omitted and rule.get("names") is not None and has_computed(rule):  @computedScope
-        return UPDATE  # Removing an input that the service can set never replaces.  @computedScope
+    is_in_immutable = rule.get("inherits_cost") and rule.get("cost") == "immutable"  @computedScope
+    if is_omitted and not is_in_immutable and rule.get("names") is not None and has_computed(rule):  @computedScope
+        return UPDATE  @computedScope
     replaces = rule.get("cost") == "immutable"
     replaces |= rule.get("replace_on_changes", False)  @replaceOnChanges
     replaces |= rule.get("cost") in ("increase-only", "decrease-only") and not is_allowed(old, new, rule)  @direction
@@ -280,6 +282,7 @@ def child(rule: dict[str, Any], step: Any) -> dict[str, Any]:
     if isinstance(step, int) or "optional" in rule:  # The scope ends at lists and optional values.  @scope @optional
         inherited.remove("scope")  @scope
     above = {name: rule[name] for name in inherited if name in rule}
+    above["inherits_cost"] = "cost" not in own_rule(rule, step)  @computedScope
     return above | own_rule(rule, step){{excuses: | {"names": names_at(rule, step)}}}`,
   `
 def names_at(rule: dict[str, Any], step: Any) -> Any:

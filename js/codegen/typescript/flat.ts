@@ -1,7 +1,6 @@
 // TypeScript templates for rules that only name top-level properties.
 
-export const FLAT = [
-  `
+export const FLAT_RULES = `
 /** Normalize properties so that equivalent values compare equal. */
 export function normalize(props: object): Props {
   const forms: Record<string, Convert> = $TABLE;  @form
@@ -11,7 +10,9 @@ export function normalize(props: object): Props {
   return Object.fromEntries(Object.entries(props).map(([name, value]) => [name, convert(name, value)]));  @form @!ignore
   return Object.fromEntries(entries);  @!form @ignore
   return { ...props };  @!form @!ignore
-}`,
+}`;
+
+export const FLAT = [
   `
 /** Return the names of the properties that changed. */
 export function changed(old: object, now: object): string[] {

@@ -2,7 +2,7 @@
 
 import { typescriptKey, typescriptText } from "../../text/literals.js";
 import type { Language } from "../language.js";
-import { FLAT } from "./flat.js";
+import { FLAT, FLAT_RULES } from "./flat.js";
 import { FORMS } from "./forms.js";
 import { HELPERS } from "./helpers.js";
 import { RELATIONS } from "./relations.js";
@@ -12,8 +12,8 @@ import { WRAPPER_HELPERS } from "./wrappers.js";
 
 export const TYPESCRIPT: Language = {
   words: { ...FORMS, ...RELATIONS },
-  flat: [...STATE, ...FLAT],
-  tree: [TREE_RULES, ...STATE, ...TREE],
+  flat: { rules: FLAT_RULES, functions: [...STATE, ...FLAT] },
+  tree: { rules: TREE_RULES, functions: [...STATE, ...TREE] },
   treeHelpers: TREE_HELPERS,
   helpers: [...STATE_HELPERS, ...WRAPPER_HELPERS, ...HELPERS],
   test: `

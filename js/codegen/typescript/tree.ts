@@ -5,7 +5,7 @@
 export const TREE_RULES = `
 /** Return the rules. "keys" names nested properties, "each" list elements, and "others" the rest. */
 function rules(): Rule {
-  // computed is only for a state that outputs() did not write.  @computedScope
+  // computed ignores a key that the inputs omit only in a state that outputs() did not write.  @computedScope
   // Under writeOnly, outputs() stores the input instead of the response.  @writeOnly
   return $TABLE;
 }`;
@@ -64,6 +64,7 @@ type Rule = {
   others?: Rule;
   /** The part of _inputKeys for this value. Undefined if the state does not name the inputs around it. */  @excuses
   names?: unknown;  @excuses
+  inheritsCost?: boolean;  @computedScope
 };`,
   `
 const [SAME, UPDATE, REPLACE] = [0, 1, 2];  @!unique
@@ -153,9 +154,10 @@ function compareItems(old: unknown[], now: unknown[], rule: Rule): number {
   `
 /** Return the action for a value that changed. */
 function actionFor({{!values:_}}old: unknown, {{!values,!computedScope:_}}now: unknown, rule: Rule): number {
-  // Removing an input that the service can set never replaces.  @computedScope
+  // Removing an input that the service can set replaces only if it changes an immutable value around it.  @computedScope
   const isOmitted = now === undefined{{optional: || (now === null && rule.optional !== undefined)}};  @computedScope
-  if (isOmitted && rule.names !== undefined && rule.scope?.includes(computed)) return UPDATE;  @computedScope
+  const isInImmutable = rule.inheritsCost && rule.cost === "immutable";  @computedScope
+  if (isOmitted && !isInImmutable && rule.names !== undefined && rule.scope?.includes(computed)) return UPDATE;  @computedScope
   if (![old, now].some(isUnknown)) [old, now] = [withoutUnset(old, rule), withoutUnset(now, rule)];  @innerCost @unset
   const allowed = old === undefined ? "increase-only" : now === undefined ? "decrease-only" : "mutable";  @innerCost @direction
   const replaces = rule.cost === "immutable";  @!replaceOnChanges @!values
@@ -327,7 +329,8 @@ function child(rule: Rule, step: Key): Rule {
   // The scope ends at lists and optional values.  @scope @optional
   if (typeof step === "number" || rule.optional) rule = { ...rule, scope: [] };  @scope @optional
   const above = Object.entries(rule).filter(([name]) => inherited.includes(name));
-  return { ...Object.fromEntries(above), ...ownRule(rule, step){{excuses:, names}} };
+  const inheritsCost = ownRule(rule, step).cost === undefined;  @computedScope
+  return { ...Object.fromEntries(above), ...ownRule(rule, step){{excuses:, names}}{{computedScope:, inheritsCost}} };
 }`,
   `
 /** Return the names for a key or index. There are none inside a returned value that the state holds whole. */

@@ -5,7 +5,7 @@ mod coupled;
 
 use super::attributes::is_masked_by_service;
 use super::rank::edit_rank;
-use crate::conclusion::{PairDifference, PairDifferences, differences_of, host_of};
+use crate::conclusion::{PairDifference, PairDifferences, differences_of, gains_reference, host_of};
 use crate::diff::decide::SiteContext;
 use crate::impact::data_of_type;
 use crate::providers::facts::Mistyped;
@@ -199,6 +199,10 @@ impl EditedValue<'_, '_> {
         if self.has_open_key() || self.parts.iter().any(|part| part.is_unmatched) {
             return None;
         }
+        // An edit that makes the template match the live resource is a change of the template, which can replace it.
+        if differences.is_live_against_template || self.would_replace_reference() {
+            return None;
+        }
         if differences.reviewed.documents.excerpt.is_some() && self.may_be_cut() {
             return None;
         }
@@ -206,6 +210,20 @@ impl EditedValue<'_, '_> {
             return Some(FixWhen::Recommended);
         }
         (self.forces() && self.can_revert(differences)).then_some(FixWhen::IfUnintended)
+    }
+
+    /// Whether restoring the old value would put a literal in the place of a reference.
+    fn would_replace_reference(&self) -> bool {
+        let gains_one = |part: &&PairDifference| {
+            let Some(context) = part.context else { return false };
+            let is_resource_object = part.assessed.cause == Cause::Reference
+                && context.new.is_some_and(|new| Cursor::at(context.documents.new, new).is_map());
+            is_resource_object || gains_reference(&context)
+        };
+        let restores_value =
+            |part: &&PairDifference| part.context.is_some_and(|context| context.old.is_some());
+
+        self.parts.iter().any(gains_one) && self.parts.iter().any(restores_value)
     }
 
     /// An excerpt may show only a part of a list, an object or a multi-line string.
@@ -225,7 +243,7 @@ impl EditedValue<'_, '_> {
     }
 
     fn can_revert(&self, differences: &PairDifferences) -> bool {
-        if self.has_open_key() {
+        if self.has_open_key() || self.would_replace_reference() {
             return false;
         }
         if self.context.old.is_some_and(|old| is_masked_by_service(self.context.documents.old, old)) {

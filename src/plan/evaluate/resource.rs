@@ -13,6 +13,7 @@ use crate::providers::facts::TypeFacts;
 use crate::report::{DisplayContext, ExplainedDecision, ReviewCache, ReviewedResource};
 use crate::rules::{Rules, Term};
 use crate::schema::{Action, Certainty, Event, Options, Outcome, ReplaceOrder, Resource, Verdict};
+use crate::secret_names::NameKind;
 use json_diff::diagnostic::{Problem, Span};
 use json_diff::diff::ListMode;
 use json_diff::json::{self, Document, Limits, NodeId, ParseFailure, Source};
@@ -176,6 +177,8 @@ fn plan_metadata(
             Section::Planned => NewIs::Planned,
             Section::Drift => NewIs::Service,
         },
+        has_hidden_parents: false,
+        wrapper_kind: NameKind::default(),
         consequences: consequences(plan, documents, change),
         unchanged_dependencies: effects
             .unchanged_dependencies

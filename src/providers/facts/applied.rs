@@ -76,6 +76,16 @@ impl AppliedFacts {
         }
     }
 
+    /// Whether only Old has a top-level key that is no input of the type, such as an ID or an ARN.
+    pub fn has_output(&self, [old, new]: [&Document; 2]) -> bool {
+        self.roots.iter().any(|root| {
+            let [Some(old), Some(new)] = [old, new].map(|side| values_at(&[side], root).pop()) else {
+                return false;
+            };
+            old.members().any(|(key, _)| !self.facts.has_attribute(&key) && !new.has(&key))
+        })
+    }
+
     pub fn is_unmatched(&self, path: &Path) -> bool {
         self.unmatched.contains(&path.first_name())
     }

@@ -100,7 +100,7 @@ test("open keys count as removed, but do not raise the weakest action", () => {
 
   expect([open?.plain, open?.verdict]).toEqual([removed?.plain, removed?.verdict]);
   expect(open?.conclusion).toMatchObject({
-    expected: { verdict: "replace", action: "replace", atLeast: "no-op", certainty: "possible" },
+    expected: { verdict: "likely-replace", action: "replace", atLeast: "no-op", certainty: "possible" },
     open: { expected: { action: "no-op" }, mayLoseData: true },
     fix: null,
   });

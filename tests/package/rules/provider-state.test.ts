@@ -132,6 +132,27 @@ const CASES: Case[] = [
     action: "update",
   },
   {
+    name: "a removed input that is computed replaces if its parent is immutable",
+    rules: { args: "immutable", "args.kind": "computed" },
+    olds: applied({ args: { ttl: 1, kind: "quorum" } }, { args: { ttl: 1, kind: "quorum" } }),
+    news: { args: { ttl: 1 } },
+    action: "replace",
+  },
+  {
+    name: "a nearer cost decides about such a removal",
+    rules: { args: "immutable", "args.kind": ["mutable", "computed"] },
+    olds: applied({ args: { ttl: 1, kind: "quorum" } }, { args: { ttl: 1, kind: "quorum" } }),
+    news: { args: { ttl: 1 } },
+    action: "update",
+  },
+  {
+    name: "an older state does not show that such a key was an input",
+    rules: { args: "immutable", "args.kind": "computed" },
+    olds: stored({ args: { ttl: 1, kind: "quorum" } }),
+    news: { args: { ttl: 1 } },
+    action: "same",
+  },
+  {
     name: "a null input leaves an optional, computed value to the service",
     rules: { net: ["optional", "computed", "immutable"] },
     olds: applied({ net: null }, { net: { cidr: "a" } }),

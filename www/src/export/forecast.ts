@@ -34,7 +34,7 @@ function caveatText({ hidden, hasConvertedKeys, inferredType, sharesKeys }: Fore
     inferredType
       ? rich`The code does not assume ${code(inferredType)}. Only keys that you mark force replacement.`
       : [],
-    hasConvertedKeys ? ["Both results assume that you rename the keys of Old to those of New first."] : [],
+    hasConvertedKeys ? ["Both results assume that you convert Old to the keys and values of New first."] : [],
     sharesKeys ? [] : ["Old has no key of New, so no input is checked against the response."],
     hidden.length > 0 ? rich`Neither result covers ${named(hidden)}, which the documents hide.` : [],
   ]);
@@ -42,7 +42,7 @@ function caveatText({ hidden, hasConvertedKeys, inferredType, sharesKeys }: Fore
 
 /** The costs that apply to these documents and rules. */
 export function costsOf(forecast: Forecast): RichText[] {
-  const { afterOutputs, hasUnreturned, hasWriteOnly, hasOutputs, hidden } = forecast;
+  const { afterOutputs, hasUnreturned, hasWriteOnly, hasOutputs, hasOrderedList, createsFirst } = forecast;
   const assumed = hasUnreturned ? "Removals and inputs that the service does not return" : "Removals";
 
   const costs: [applies: boolean, text: string][] = [
@@ -52,13 +52,18 @@ export function costsOf(forecast: Forecast): RichText[] {
     ],
     [
       afterOutputs.changed.length > 0,
-      "A value that the service rewrites needs a rule: choose “Treat as equal” or “Returned in another form?” in its row.",
+      'If the service rewrites a value, choose “Treat as equal” in its row, or convert the response in the provider, as in `{ ...response, tags: response.tags.join(",") }`.',
+    ],
+    [hasOrderedList, "These results rest on one response: a list that the service may reorder needs `set`."],
+    [
+      createsFirst,
+      "A replacement creates the new resource first, so set `deleteBeforeReplace` if its name must be unique.",
     ],
     [true, `${assumed} are assumed applied. Keys that are added elsewhere go unseen.`],
     [hasWriteOnly, "`write-only` inputs are assumed applied, and their drift goes unseen."],
     [hasOutputs, "Copy an output that only `create` returns into each later response, or it is erased."],
     [
-      hasUnreturned || hasWriteOnly || hidden.length > 0,
+      true,
       "Inputs are stored, so pass passwords as secrets. List secrets that return under other names in `additionalSecretOutputs`.",
     ],
   ];

@@ -1,5 +1,7 @@
 import { html } from "lit";
+import { splitAtDivider } from "#package/codegen/divider.js";
 import type { ExportKind } from "../engine/session.js";
+import type { ExportedText } from "../report/types.js";
 import { download } from "../ui/clipboard.js";
 import { checkbox, menu } from "../ui/fields.js";
 import { omitted, showIf, userText, type View } from "../ui/text.js";
@@ -19,7 +21,7 @@ export function exportDialog(
   exports: ExportController,
   { kind, withSuggestions, preview, forecast, status }: Dialog,
 ): View {
-  const { name, file, hint } = EXPORTS[kind];
+  const { file, hint } = EXPORTS[kind];
 
   const tab = (each: ExportKind) => html`<button role="tab" id="tab-${each}" aria-selected=${each === kind}
     aria-controls="exported" tabindex=${each === kind ? 0 : -1} @click=${() => exports.show(each)}>${EXPORTS[each].name}</button>`;
@@ -35,10 +37,7 @@ export function exportDialog(
     withSuggestions,
     (isOn) => exports.show(kind, isOn),
   );
-  const text =
-    preview &&
-    html`<pre class="preview" tabindex="0" aria-label=${name}>${userText(preview.text)}</pre>
-    ${omitted(preview.more, "character")}`;
+  const text = preview && previewView(kind, preview);
 
   return html`<dialog id="export" aria-label="Export" @close=${() => exports.close()}>
     <div class="tabs" role="tablist" aria-label="Format" @keydown=${onKey}>${exports.kinds.map(tab)}</div>
@@ -53,4 +52,20 @@ export function exportDialog(
       ${showIf(kind === "rules", suggestions)} ${preview === null ? NOTHING_TO_COPY : text}
     </div>
   </dialog>`;
+}
+
+/** Generated code is folded below its rules. */
+function previewView(kind: ExportKind, { text, more }: ExportedText): View {
+  const isCode = kind === "typescript" || kind === "python";
+  const { head, rest } = isCode ? splitAtDivider(text) : { head: text, rest: "" };
+  const block = (part: string, label: string) =>
+    html`<pre class="preview" tabindex="0" aria-label=${label}>${userText(part)}</pre>`;
+
+  const { name } = EXPORTS[kind];
+  if (rest === "") return html`${block(head, name)} ${omitted(more, "character")}`;
+  return html`${block(head, name)}
+    <details class="rest">
+      <summary class="disclosure">The rest of the file, which follows from these rules</summary>
+      ${block(rest, "The rest of the file")} ${omitted(more, "character")}
+    </details>`;
 }

@@ -57,7 +57,10 @@ export const isOtherResource = (scope: SettingsScope, compared: PairKeys): boole
 /** Follows the resource through edits, but not through the state between two pastes. */
 export function afterComparison(scope: SettingsScope, compared: PairKeys, inputs: Inputs): SettingsScope {
   if (compared.keys.length === 0 || foreignSides(scope, compared).length > 0) return scope;
-  return { ...scope, resource: compared, used: scope.exampleSides ? scope.used : settingValues(inputs) };
+
+  // Between two pastes, the documents state different types, and so none.
+  const resource = { ...compared, statedType: compared.statedType ?? scope.resource?.statedType ?? null };
+  return { ...scope, resource, used: scope.exampleSides ? scope.used : settingValues(inputs) };
 }
 
 /** The settings that change when the resource ends, with their next values. Answers in the table always end. */
