@@ -36,6 +36,69 @@ export function deferredPolicies(keys) {
   return ["Terraform will perform the following actions:\n", ...blocks, summary].join("\n");
 }
 
+/**
+ * @param {object[]} changes
+ * @returns {string}
+ */
+const planOf = (changes) => JSON.stringify({ format_version: "1.2", resource_changes: changes });
+
+/**
+ * A plan that destroys each repository's lifecycle policy, and creates it under another address.
+ * @param {number[]} keys
+ * @returns {string}
+ */
+export function renamedLifecyclePolicies(keys) {
+  const type = "aws_ecr_lifecycle_policy";
+  const selection = { tagStatus: "any", countType: "imageCountMoreThan", countNumber: 30 };
+  const policy = JSON.stringify({ rules: [{ rulePriority: 1, selection, action: { type: "expire" } }] });
+
+  return planOf(
+    keys.flatMap((key) => {
+      const values = { repository: `service-${key}`, policy };
+      return [
+        { address: `${type}.old${key}`, type, change: { actions: ["delete"], before: values } },
+        { address: `${type}.new${key}`, type, change: { actions: ["create"], after: values } },
+      ];
+    }),
+  );
+}
+
+/**
+ * The update of an IAM policy with one statement for each key. Every statement gets a wider resource and another action.
+ * @param {string} name
+ * @param {number[]} keys
+ * @returns {object}
+ */
+function widenedPolicy(name, keys) {
+  const [before, after] = [
+    { Action: ["s3:GetObject"], path: "logs/*" },
+    { Action: ["s3:GetObject", "s3:PutObject"], path: "*" },
+  ].map(({ Action, path }) => {
+    const Statement = keys.map((key) => ({
+      Effect: "Allow",
+      Action,
+      Resource: `arn:aws:s3:::b${key}/${path}`,
+    }));
+    return { policy: JSON.stringify({ Version: "2012-10-17", Statement }) };
+  });
+
+  const type = "aws_iam_role_policy";
+  return { address: `${type}.${name}`, type, change: { actions: ["update"], before, after } };
+}
+
+/**
+ * 110 statements are about 10,240 characters, which is the most that IAM allows for a role.
+ * @param {number[]} keys
+ * @returns {string}
+ */
+export const largePolicy = (keys) => planOf([widenedPolicy("large", keys)]);
+
+/**
+ * @param {number[]} keys
+ * @returns {string}
+ */
+export const editedPolicies = (keys) => planOf(keys.map((key) => widenedPolicy(`p${key}`, [key, -key - 1])));
+
 /** @typedef {Record<string, object>} Assembly The templates, by stack name. */
 
 /**

@@ -3,7 +3,14 @@
 
 import assert from "node:assert/strict";
 import { compare, init, review, toText } from "../dist/package/index.js";
-import { deferredPolicies, exportingStacks, renderStacks } from "./growth-inputs.mjs";
+import {
+  deferredPolicies,
+  editedPolicies,
+  exportingStacks,
+  largePolicy,
+  renamedLifecyclePolicies,
+  renderStacks,
+} from "./growth-inputs.mjs";
 import { printRow } from "./measure.mjs";
 import { cpuTime } from "./paired.mjs";
 
@@ -233,6 +240,9 @@ if (!process.argv.includes("--plans")) printTimes([1_250, 2_500, 5_000], MINIFIE
 printTimes(SIZES_OF_PLANS, PLANS, readPlan);
 for (const [sizes, shapes] of REPORTS) printTimes(sizes, shapes, renderPlan);
 printTimes([400, 1_200, 4_000], { "plan text, deferred policies": deferredPolicies }, renderPlan);
+printTimes([500, 1_000, 2_000], { "renamed lifecycle policies": renamedLifecyclePolicies }, renderPlan);
+printTimes([500, 1_000, 2_000], { "edited IAM policies": editedPolicies }, renderPlan);
+printTimes([28, 55, 110], { "one IAM policy, every statement wider": largePolicy }, renderPlan);
 printTimes([2_000, 6_000, 20_000], { "imports, 2 % of the exports removed": exportingStacks }, renderStacks);
 
 function printTimes(sizes, shapes, run) {

@@ -88,6 +88,14 @@ export class ComparisonHandle {
      */
     constructor(old: number, _new: number, old_is_object: boolean, new_is_object: boolean, rules: number, provider_diff: number, update_outputs: number, remote: number, options?: object | null);
     /**
+     * See [`api::Comparison::of_diff`]. The text must pass [`is_diff`].
+     */
+    static ofDiff(text: number, rules: number, provider_diff: number, update_outputs: number, remote: number, options?: object | null): ComparisonHandle;
+    /**
+     * See [`api::Comparison::of_pasted`].
+     */
+    static ofPasted(old: number, _new: number, rules: number, provider_diff: number, update_outputs: number, remote: number, options?: object | null): ComparisonHandle;
+    /**
      * The report for two documents, without plan fields.
      */
     pairReport(): any;
@@ -188,6 +196,11 @@ export function detect(text: number): any;
 export function hasPanicked(): boolean;
 
 /**
+ * See [`api::is_diff`].
+ */
+export function isDiff(text: number): boolean;
+
+/**
  * The current instance's memory. The instance is replaced after a trap.
  */
 export function linearMemory(): WebAssembly.Memory;
@@ -262,6 +275,8 @@ export interface InitOutput {
     readonly comparisonhandle_keys: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
     readonly comparisonhandle_mainFindings: (a: number, b: number) => [number, number, number];
     readonly comparisonhandle_new: (a: number, b: number, c: number, d: number, e: number, f: number, g: number, h: number, i: number) => number;
+    readonly comparisonhandle_ofDiff: (a: number, b: number, c: number, d: number, e: number, f: number) => number;
+    readonly comparisonhandle_ofPasted: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => number;
     readonly comparisonhandle_pairReport: (a: number) => [number, number, number];
     readonly comparisonhandle_primaryFixes: (a: number, b: number) => [number, number, number];
     readonly comparisonhandle_realAddresses: (a: number, b: number) => [number, number, number];
@@ -283,6 +298,7 @@ export interface InitOutput {
     readonly comparisonhandle_withSecretsOf: (a: number, b: number) => number;
     readonly detect: (a: number) => [number, number, number];
     readonly hasPanicked: () => number;
+    readonly isDiff: (a: number) => number;
     readonly linearMemory: () => [number, number, number];
     readonly mayHoldSecret: (a: number, b: number) => number;
     readonly mergeRules: (a: number, b: number, c: number, d: number, e: number) => [number, number];

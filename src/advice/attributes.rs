@@ -152,7 +152,7 @@ impl<'p> ChangedAttributes<'p> {
         }
 
         let security = &self.plan.analysis(self.index).security;
-        was_single && security.iter().any(|change| change.may_weaken && change.path == path)
+        was_single && security.changes.iter().any(|change| change.may_weaken && change.path == path)
     }
 
     /// Whether an unset safeguard becomes `false`. Its default cannot protect less.

@@ -71,7 +71,7 @@ plan_fields! {
         /// Whether the plan destroys the object, and the recommended moves are predicted to keep it.
         avoided_by_moves(is_avoided_by_moves): bool = ReviewedPlan::is_avoided_by_moves;
         /// The security settings and safeguards that the action sets or changes, those that it may weaken first. At most 20.
-        security_changes(security_changes): Vec<SecurityChange> = |plan, id| plan.analysis(id).security.clone();
+        security_changes(security_changes): Vec<SecurityChange> = |plan, id| plan.analysis(id).security.changes.clone();
         /// The other half of a new revision, a new upload or a swap. Null for a rename, which its cause describes.
         counterpart(counterpart): Option<Counterpart> = ReviewedPlan::counterpart;
         /// Whether the action happens only if the cloud has updated a value that a template reads, such as the latest machine image.

@@ -69,8 +69,8 @@ pub struct ResourceChange {
     pub may_be_exported: Option<bool>,
     /// For a policy, the addresses of the holders that attach it themselves. `None` if they are not all known, or change too.
     pub attaching_holders: Option<Vec<String>>,
-    /// The lists of policy statements that the reader found to be only split, merged or reordered.
-    pub regrouped_policies: Vec<Path>,
+    /// The properties with a reference, parameter or condition whose value may change, although its name stays.
+    pub reevaluated_properties: Vec<String>,
     /// Set on the removed half of a rename that the reader found.
     pub rename: Option<Rename>,
     /// Whether the stated action is certain, if the reader knows. Otherwise unknown values decide.
@@ -356,7 +356,7 @@ impl ResourceChange {
             next_version: None,
             may_be_exported: None,
             attaching_holders: Some(Vec::new()),
-            regrouped_policies: Vec::new(),
+            reevaluated_properties: Vec::new(),
             rename: None,
             certainty: None,
             previous_address: None,

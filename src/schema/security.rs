@@ -44,7 +44,7 @@ pub struct StatementChange {
     pub is_added: bool,
     /// The values of a statement. If only its actions or only its resources change, it omits those whose grants the other side has too.
     pub members: Vec<super::ContextValue>,
-    /// Marks an entry without members, which says that a policy's statements are only split, merged or reordered. Its other
+    /// Marks an entry without members, which says that a policy is rewritten, with the same access. Its other
     /// entries are then whole statements, and change no access.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(test, ts(as = "Option<bool>", optional))]

@@ -78,6 +78,9 @@ export class StackCards {
    * when one of its rows is built.
    */
   *parts(): Generator<CardPart> {
+    const tables = tableLines(this.#options);
+    if (tables.length > 0) yield { card: { ...this.#card("tables", [TABLES_TITLE]), tables }, slots: [] };
+
     const { destructive } = this.stack.outline;
     const options = { ...this.#options, shownAdvice: new Map<string, string>() };
     for (const [index, group] of this.#groups.entries()) {
@@ -98,9 +101,7 @@ export class StackCards {
     }
 
     yield* this.#sectionParts();
-    yield* this.#closingParts().filter(
-      ({ card, slots }) => slots.length + card.traces.items.length + card.tables.length > 0,
-    );
+    yield* this.#closingParts().filter(({ card, slots }) => slots.length + card.traces.items.length > 0);
   }
 
   #slots(resources: readonly Resource[], group: ChangeGroup, explain: () => GroupExplanation): RowSlot[] {
@@ -193,7 +194,6 @@ export class StackCards {
     const slots = (resources: Resource[], loading: RowSlot["loading"], build: typeof restingRow): RowSlot[] =>
       resources.map((resource) => ({ resource, loading, build: () => build(resource, options) }));
     return [
-      { card: { ...this.#card("tables", [TABLES_TITLE]), tables: tableLines(options) }, slots: [] },
       {
         card: this.#card("outputs", ["Outputs"]),
         slots: slots(this.stack.outputs.filter(hasAction), "always", outputRow),

@@ -49,12 +49,12 @@ export interface CardView {
 
 /** In the order of the document. */
 export const CARD_KINDS = [
+  "tables",
   "cause",
   "access",
   "other",
   "section",
   "standing",
-  "tables",
   "outputs",
   "drift",
   "traces",

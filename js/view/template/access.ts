@@ -39,11 +39,15 @@ export function changesAccess(resource: Resource): boolean {
   if (values.length > 0) return values.some(isAccess);
 
   const regrouped = resource.statementChanges.filter(({ isRegrouped }) => isRegrouped);
-  const isRegrouped = ({ path }: DiffRow) => regrouped.some(({ policy }) => covers(policy, path));
+  const isRegrouped = ({ path }: DiffRow) => regrouped.some(({ policy }) => isInDocument(policy, path));
   return rowsOf(resource).some(
     (row) => isAccess(row) && !isCleared(row) && !row.computed && !isRegrouped(row),
   );
 }
+
+/** Whether a path is in the policy that has these statements. */
+const isInDocument = (statements: string, path: string): boolean =>
+  covers(statements.replace(/\.Statement$/, ""), path);
 
 /** The sentence of a row that adds or removes a whole statement or rule. */
 export function sentenceOf(row: DiffRow, resource: Resource, options: ViewOptions): string[] | null {
@@ -60,14 +64,17 @@ export function withStatementChanges(
   resource: Resource,
   options: ViewOptions,
 ): { sentences: AttributeView[]; rest: readonly DiffRow[] } {
-  if (!isInTemplate(resource)) return { sentences: [], rest: rows };
+  const mayHavePolicy = isInTemplate(resource) || rows.some(({ path }) => path.includes(".Statement"));
+  if (!mayHavePolicy) return { sentences: [], rest: rows };
 
   const sentences: AttributeView[] = [];
   let rest = rows;
   for (const [policy, entries] of groupBy(resource.statementChanges, ({ policy }) => policy)) {
     const changes = entries.filter(({ isRegrouped }) => !isRegrouped);
     const isEdit = (row: DiffRow) => covers(policy, row.path) && !isCleared(row);
-    if (changes.length < entries.length && rest.some(isEdit)) sentences.push(regroupedRow(policy));
+    const isRewritten = rest.some((row) => isInDocument(policy, row.path) && !isCleared(row));
+    if (changes.length < entries.length && isRewritten)
+      sentences.push(regroupedRow(policy, changes.length > 0));
 
     const views = changes.flatMap((change) => statementRow(change, resource, options) ?? []);
     const isWorded = (row: DiffRow) => isEdit(row) && row.moves === undefined;
@@ -80,9 +87,12 @@ export function withStatementChanges(
   return { sentences, rest };
 }
 
-function regroupedRow(policy: string): AttributeView {
+function regroupedRow(policy: string, hasOtherChanges: boolean): AttributeView {
   const { sentence: _, ...row } = sentenceRow(policy, "~", []);
-  return { ...row, summary: "split, merged or reordered, with the same access" };
+  return {
+    ...row,
+    summary: `${hasOtherChanges ? "other statements are " : ""}rewritten, with the same access`,
+  };
 }
 
 function statementRow(
@@ -214,7 +224,7 @@ function jsonOf(tree: JsonTree): string {
 
 /** The roles, users and groups that exist already, and whose access a change of a template sets. */
 export function existingHolders(resource: Resource): AccessHolder[] {
-  if (!isInTemplate(resource)) return [];
+  if (!isInTemplate(resource) || resource.followsLatestValue) return [];
 
   const holders = resource.accessHolders.filter(({ isNew }) => !isNew);
   return holders.length > 0 && changesAccess(resource) ? holders : [];

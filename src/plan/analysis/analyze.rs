@@ -20,7 +20,6 @@ use json_diff::json::Document;
 use json_diff::path::Path;
 use json_diff::pulumi_value;
 use json_diff::sort::Gather;
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::ops::Deref;
 
@@ -104,12 +103,7 @@ impl ReviewedPlan {
             None
         };
 
-        let security = self.security_changes(
-            index,
-            self.happens(index),
-            reviewed,
-            &without_regrouped(change, &differences),
-        );
+        let security = self.review_security(index, self.happens(index), reviewed, &differences);
         ResourceAnalysis { differences, attributes, grouping, security }
     }
 
@@ -292,19 +286,6 @@ impl ReviewedPlan {
 
         pulumi_value::read_part(&plan.source, (*old)?, limits(options.limits)).ok()
     }
-}
-
-/// The differences outside the policies whose statements are only split or merged. Each of those would look like a grant or a revocation.
-fn without_regrouped<'d>(
-    change: &ResourceChange,
-    all: &'d [AssessedDifference],
-) -> Cow<'d, [AssessedDifference]> {
-    if change.regrouped_policies.is_empty() {
-        return Cow::Borrowed(all);
-    }
-
-    let is_regrouped = |path: &Path| change.regrouped_policies.iter().any(|policy| policy.contains(path));
-    all.iter().filter(|difference| !is_regrouped(&difference.path)).cloned().collect()
 }
 
 fn raw_at<'d>(document: &'d Document, path: &Path) -> Option<&'d str> {

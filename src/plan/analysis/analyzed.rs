@@ -1,9 +1,10 @@
 //! The results of analyzing a resource.
 
+use super::security::SecurityReview;
 use crate::plan::id::ChangeId;
 use crate::providers::quirks::{AttributeFact, Conflict};
 use crate::report::AssessedDifference;
-use crate::schema::{Classification, GroupingKeys, ReallyChanges, SecurityChange};
+use crate::schema::{Classification, GroupingKeys, ReallyChanges};
 use json_diff::path::Path;
 
 /// Findings, `because`, `reallyChanges` and fixes are projections of this.
@@ -13,7 +14,7 @@ pub struct ResourceAnalysis {
     /// Most significant first.
     pub attributes: Vec<CausalAttribute>,
     pub grouping: Option<GroupingKeys>,
-    pub security: Vec<SecurityChange>,
+    pub security: SecurityReview,
 }
 
 /// An attribute whose difference causes the action, with evidence from the plan.

@@ -13,6 +13,8 @@ pub mod grouping;
 mod latest_values;
 mod parents;
 pub mod permissions;
+mod policy;
+mod policy_changes;
 mod public_grants;
 mod reassess;
 mod rekey;

@@ -6,18 +6,21 @@
 //! It reads values before redaction, except those that the input or a rule hides, and names only the grants that a report displays.
 
 use super::permissions::{
-    EXCEPTION_KEYS, PRIVILEGED, Permissions, is_deny_rule, is_open_range, narrows_traffic,
+    MAX_GRANTS, PRIVILEGED, Permissions, is_deny_rule, is_open_range, narrows_traffic,
     starts_with_short_prefix,
 };
+use super::policy_changes::ComparedPolicies;
 use super::public_grants::{may_have_public_grant, new_public_grants};
 use super::setting_side::{SettingSide, displayed};
-use crate::model::{ATTRIBUTES, ResourceSide, Section, Seen, Truth};
+use crate::diff::decide::SiteContext;
+use crate::model::{ATTRIBUTES, ResourceChange, ResourceSide, Section, Seen, Truth};
 use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
 use crate::providers::quirks::{attribute_names, fold_name, matches_glob};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Action, AttributeOrigin, AttributeValue, Classification, SecurityChange, ValueType};
 use crate::syntax::cursor::Cursor;
+use indexmap::IndexMap;
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, PathSyntax, Step};
 use std::net::IpAddr;
@@ -48,53 +51,58 @@ const OFF: [&str; 12] = [
 /// A longer string is no value of an enumeration.
 const MAX_WORD_LENGTH: usize = 60;
 
+/// The attributes that limit who may use a Lambda permission.
+const INVOKER_LIMITS: [&str; 3] = ["sourcearn", "sourceaccount", "principalorgid"];
+
+#[derive(Default)]
+pub struct SecurityReview {
+    /// Those that may weaken security come first.
+    pub changes: Vec<SecurityChange>,
+    /// The paths of the IAM policies that are rewritten, with the same access.
+    pub rewritten_policies: Vec<Path>,
+}
+
 impl ReviewedPlan {
-    /// Lists a resource's security changes. Those that may weaken security come first.
-    pub(in crate::plan) fn security_changes(
+    pub(in crate::plan) fn review_security(
         &self,
         index: ChangeId,
         action: Action,
         reviewed: &ReviewedResource,
         differences: &[AssessedDifference],
-    ) -> Vec<SecurityChange> {
+    ) -> SecurityReview {
         let change = &self.changes()[index];
-        let is_drift = change.section == Section::Drift;
-        let resource_type = fold_name(&change.r#type);
-        let mut finder = SecurityFinder { reviewed, resource_type, action, is_drift, found: Vec::new() };
+        let mut finder = SecurityFinder {
+            change,
+            reviewed,
+            resource_type: fold_name(&change.r#type),
+            action,
+            found: Vec::new(),
+            rewritten_policies: Vec::new(),
+        };
         match action {
             _ if change.section == Section::Output => {}
             Action::Create => self.check_creation(index, &mut finder),
             Action::Delete => self.check_deletion(index, &mut finder),
-            Action::Update | Action::Replace => {
-                for difference in differences.iter().filter(|each| !each.really_changes().is_spurious()) {
-                    finder.check_difference(difference);
-                }
-            }
+            Action::Update | Action::Replace => finder.check_differences(differences),
             _ => {}
         }
-        finder.found
+        SecurityReview { changes: finder.found, rewritten_policies: finder.rewritten_policies }
     }
 
     fn check_creation(&self, index: ChangeId, finder: &mut SecurityFinder) {
-        let reviewed = finder.reviewed;
-        let new = &reviewed.documents.new;
+        let new = &finder.reviewed.documents.new;
         let values = self.values_as(index, Action::Create);
-        for each in values.iter().filter(|each| each.origin == AttributeOrigin::Set) {
-            let Ok(path) = Path::parse(&each.path, PathSyntax::Own) else { continue };
-            let json = unredacted(reviewed, new, &path, each);
-            finder.check(&path, json, &|| {
-                let mut created = SettingSide {
-                    json: json.map(str::to_owned),
-                    shown: displayed(each.value.clone()),
-                    ..SettingSide::absent()
-                };
-                for end in 0..path.0.len() {
-                    if let Some(outer) = Path(path.0[..end].to_vec()).find(new) {
-                        created.add_enclosing(new, outer);
-                    }
+        let set = values.iter().filter(|each| each.origin == AttributeOrigin::Set);
+        let located = set.filter_map(|each| Some((Path::parse(&each.path, PathSyntax::Own).ok()?, each)));
+
+        for (attribute, inside) in by_attribute(located, |(path, _)| path) {
+            let shown = || inside.iter().map(|(_, each)| displayed(each.value.clone())).collect();
+            let policies = finder.check_policies(&attribute, &shown);
+            for (path, value) in &inside {
+                if !policies.as_ref().is_some_and(|policies| policies.cover(path)) {
+                    finder.check_created_value(path, value);
                 }
-                [SettingSide::absent(), created]
-            });
+            }
         }
 
         if !finder.found.iter().any(|each| each.may_weaken) {
@@ -152,13 +160,34 @@ impl ReviewedPlan {
     /// Whether a deleted resource holds a denial, as a policy may.
     fn has_denial(&self, index: ChangeId, reviewed: &ReviewedResource) -> bool {
         let old = &reviewed.documents.old;
-        self.attribute_values(index).iter().any(|each| {
-            let Ok(path) = Path::parse(&each.path, PathSyntax::Own) else { return false };
-            !ATTRIBUTES.is_label(&path.first_name())
-                && unredacted(reviewed, old, &path, each)
-                    .is_some_and(|json| Permissions::of(json).denials > 0)
+        let values = self.attribute_values(index);
+        let located =
+            values.iter().filter_map(|each| Some((Path::parse(&each.path, PathSyntax::Own).ok()?, each)));
+
+        by_attribute(located, |(path, _)| path).iter().any(|(attribute, inside)| {
+            let policies = ComparedPolicies::of(&self.changes()[index], reviewed, Action::Delete, attribute);
+            let denies = |(path, value): &(Path, &AttributeValue)| {
+                !policies.cover(path)
+                    && unredacted(reviewed, old, path, value)
+                        .is_some_and(|json| Permissions::beside_policies(json).denials > 0)
+            };
+            !ATTRIBUTES.is_label(&attribute.first_name())
+                && (!policies.weakening.is_empty() || inside.iter().any(denies))
         })
     }
+}
+
+/// Groups items by the top-level attribute of their paths.
+fn by_attribute<T>(items: impl Iterator<Item = T>, path_of: fn(&T) -> &Path) -> IndexMap<Path, Vec<T>> {
+    let mut groups: IndexMap<Path, Vec<T>> = IndexMap::new();
+    for item in items {
+        groups.entry(attribute_of(path_of(&item))).or_default().push(item);
+    }
+    groups
+}
+
+fn attribute_of(path: &Path) -> Path {
+    Path(path.0.iter().take(1).cloned().collect())
 }
 
 /// The JSON of a listed value, unless the input or a rule hides it.
@@ -180,6 +209,8 @@ fn unredacted<'v>(
 enum SettingRole {
     Safeguard,
     Exposure,
+    /// One of [`INVOKER_LIMITS`].
+    InvokerLimit,
     Other,
 }
 
@@ -194,15 +225,6 @@ struct SecuritySetting<'p> {
 }
 
 impl SecuritySetting<'_> {
-    fn is_inside(&self, key: &str) -> bool {
-        self.path.0.iter().any(|step| matches!(step, Step::Key(name) if name == key))
-    }
-
-    /// The `NotAction` or `NotResource` that it is in.
-    fn exception_key(&self) -> Option<&'static str> {
-        EXCEPTION_KEYS.into_iter().find(|key| self.is_inside(key))
-    }
-
     fn weakens_when_off(&self) -> bool {
         self.role == if is_negated(&self.name) { SettingRole::Exposure } else { SettingRole::Safeguard }
     }
@@ -217,9 +239,9 @@ struct SettingChange {
 }
 
 impl SettingChange {
-    fn new([old, new]: [SettingSide; 2]) -> SettingChange {
-        let [before, after] =
-            [&old, &new].map(|side| Permissions::of(side.json.as_deref().unwrap_or_default()));
+    fn new(setting: &SecuritySetting, [old, new]: [SettingSide; 2]) -> SettingChange {
+        let read = if setting.is_sensitive { Permissions::beside_policies } else { Permissions::of };
+        let [before, after] = [&old, &new].map(|side| read(side.json.as_deref().unwrap_or_default()));
         SettingChange { old, new, before, after }
     }
 
@@ -229,15 +251,91 @@ impl SettingChange {
 }
 
 struct SecurityFinder<'r> {
+    change: &'r ResourceChange,
     reviewed: &'r ReviewedResource,
     /// Folded.
     resource_type: String,
     action: Action,
-    is_drift: bool,
     found: Vec<SecurityChange>,
+    rewritten_policies: Vec<Path>,
 }
 
-impl SecurityFinder<'_> {
+impl<'r> SecurityFinder<'r> {
+    fn is_drift(&self) -> bool {
+        self.change.section == Section::Drift
+    }
+
+    fn check_differences(&mut self, differences: &[AssessedDifference]) {
+        let reviewed = self.reviewed;
+        let context_of =
+            |difference: &AssessedDifference| Some(reviewed.decision().context(difference.site?));
+        let real = differences.iter().filter(|each| !each.really_changes().is_spurious());
+
+        for (attribute, inside) in by_attribute(real, |difference| &difference.path) {
+            let contexts = || inside.iter().filter_map(|difference| context_of(difference));
+            let new_text = |context: SiteContext| {
+                let [_, new] = SettingSide::both(reviewed, &context);
+                new.shown
+            };
+            let policies = self.check_policies(&attribute, &|| contexts().map(new_text).collect());
+
+            for difference in &inside {
+                let context = context_of(difference);
+                if !policies
+                    .as_ref()
+                    .zip(context)
+                    .is_some_and(|(policies, context)| policies.enclose(&context))
+                {
+                    self.check_difference(difference);
+                }
+            }
+        }
+    }
+
+    /// Compares the IAM policies in an attribute, if that is a security setting. `shown` returns its displayed new values.
+    fn check_policies(
+        &mut self,
+        attribute: &Path,
+        shown: &dyn Fn() -> String,
+    ) -> Option<ComparedPolicies<'r>> {
+        self.reviewed.knowledge().security_sensitive(attribute)?;
+        if ATTRIBUTES.is_label(&attribute.first_name()) {
+            return None;
+        }
+
+        let mut policies = ComparedPolicies::of(self.change, self.reviewed, self.action, attribute);
+        let shown = if policies.weakening.is_empty() { String::new() } else { shown() };
+        for SecurityChange { path, grants, .. } in &policies.weakening {
+            let displayed = grants.iter().filter(|grant| shown.contains(grant.as_str()));
+            self.add(path.clone(), true, displayed.take(MAX_GRANTS).cloned().collect());
+        }
+        if policies.has_other_change {
+            self.add(attribute.to_string(), false, Vec::new());
+        }
+        self.rewritten_policies.append(&mut policies.rewritten);
+        Some(policies)
+    }
+
+    fn check_created_value(&mut self, path: &Path, value: &AttributeValue) {
+        let reviewed = self.reviewed;
+        let new = &reviewed.documents.new;
+        let json = unredacted(reviewed, new, path, value);
+
+        self.check(path, json, &|| {
+            let mut created = SettingSide {
+                json: json.map(str::to_owned),
+                shown: displayed(value.value.clone()),
+                ..SettingSide::absent()
+            };
+            for end in 0..path.0.len() {
+                if let Some(outer) = Path(path.0[..end].to_vec()).find(new) {
+                    created.add_enclosing(new, outer);
+                }
+            }
+            [SettingSide::absent(), created]
+        });
+    }
+
     fn check_difference(&mut self, difference: &AssessedDifference) {
         let (reviewed, path) = (self.reviewed, &difference.path);
         if difference.class == Classification::Unknown {
@@ -266,7 +364,7 @@ impl SecurityFinder<'_> {
         let is_attribute = matches!(path.0.last(), Some(Step::Key(_)));
         let is_plain =
             new_json.is_some_and(|json| json == "{}" || !is_on(json) || !json.contains(['{', '[']));
-        self.is_drift
+        self.is_drift()
             && is_attribute
             && is_plain
             && self.reviewed.documents.old_side().is_unset(path) == Truth::Yes
@@ -283,19 +381,18 @@ impl SecurityFinder<'_> {
             return;
         }
 
-        let change = SettingChange::new(sides());
+        let change = SettingChange::new(&setting, sides());
         let mut grants = self.new_grants(&setting, &change);
-        let is_reset = self.is_reset(path, &change.new);
+        let is_reset = setting.role != SettingRole::InvokerLimit && self.is_reset(path, &change.new);
         if !grants.is_empty() || (!is_reset && self.weakens(&setting, &change)) {
             grants.retain(|grant| change.new.shown.contains(grant.as_str()));
             self.add(path.to_string(), true, grants);
             return;
         }
 
-        let is_notable = setting.is_sensitive || (self.is_drift && setting.role != SettingRole::Other);
+        let is_notable = setting.is_sensitive || (self.is_drift() && setting.role != SettingRole::Other);
         if is_notable && !is_reset && !self.is_filled_in(path, new_json) {
-            let property = Path(path.0.iter().take(1).cloned().collect());
-            self.add(property.to_string(), false, Vec::new());
+            self.add(attribute_of(path).to_string(), false, Vec::new());
         }
     }
 
@@ -306,6 +403,8 @@ impl SecurityFinder<'_> {
             SettingRole::Safeguard
         } else if ATTRIBUTES.is_exposure(&name) {
             SettingRole::Exposure
+        } else if INVOKER_LIMITS.contains(&name.as_str()) && self.is_lambda_permission() {
+            SettingRole::InvokerLimit
         } else {
             SettingRole::Other
         };
@@ -319,7 +418,10 @@ impl SecurityFinder<'_> {
 
     /// The broad grants that a value gains.
     fn new_grants(&self, setting: &SecuritySetting, change: &SettingChange) -> Vec<String> {
-        if change.new.is_in_deny_rule || setting.exception_key().is_some() {
+        // A boundary grants nothing, so the first one can only limit.
+        let is_first_boundary = setting.name.contains("permissionsboundary")
+            && change.old.json.as_deref().is_some_and(|old| !is_on(old));
+        if change.new.is_in_deny_rule || is_first_boundary {
             return Vec::new();
         }
 
@@ -331,16 +433,6 @@ impl SecurityFinder<'_> {
             if !grants.contains(&grant) {
                 grants.push(grant);
             }
-        }
-
-        // A part of a condition does not show whether it narrows or opens its statement.
-        if setting.is_inside("Condition")
-            && let Some(statement) = &change.new.conditional_statement
-        {
-            let old_statement =
-                Permissions::of(change.old.conditional_statement.as_deref().unwrap_or_default());
-            let opened = Permissions::of(statement).added(&old_statement);
-            grants.retain(|grant| opened.contains(grant));
         }
         grants
     }
@@ -355,10 +447,10 @@ impl SecurityFinder<'_> {
     /// Whether a change lifts a restriction, turns off a safeguard or exposes something. Hidden values never do.
     fn weakens(&self, setting: &SecuritySetting, change: &SettingChange) -> bool {
         let (Some(old), Some(new)) = (&change.old.json, &change.new.json) else { return false };
-        if let Some(key) = setting.exception_key() {
-            return setting.is_sensitive && self.excepts_wrongly(key, change);
+        if setting.role == SettingRole::InvokerLimit {
+            return is_on(old) && !is_on(new) && !self.gains_invoker_limit();
         }
-        if setting.is_sensitive && change.after.lifts_restriction(&change.before) {
+        if setting.is_sensitive && change.after.denials < change.before.denials {
             return true;
         }
         if setting.is_sensitive && change.old.is_in_deny_rule && is_on(old) {
@@ -378,14 +470,18 @@ impl SecurityFinder<'_> {
         }
     }
 
-    /// Whether an Allow excepts fewer actions or resources than before, or a Deny more.
-    fn excepts_wrongly(&self, key: &str, SettingChange { old, new, .. }: &SettingChange) -> bool {
-        match (old.excepted(key), new.excepted(key)) {
-            (_, None) => old.is_in_deny_rule,
-            (None, Some(_)) => !new.is_in_deny_rule || self.action != Action::Create,
-            (Some(before), Some(after)) if new.is_in_deny_rule => !before.include(after),
-            (Some(before), Some(after)) => !after.include(before),
-        }
+    fn is_lambda_permission(&self) -> bool {
+        self.resource_type.contains("lambda") && self.resource_type.ends_with("permission")
+    }
+
+    /// Whether another limit takes the place of one that goes.
+    fn gains_invoker_limit(&self) -> bool {
+        let documents = &self.reviewed.documents;
+        Cursor::root(&documents.new).members().any(|(key, value)| {
+            INVOKER_LIMITS.contains(&fold_name(&key).as_str())
+                && is_on(value.json())
+                && documents.old_side().is_unset(&Path(vec![Step::Key(key)])) == Truth::Yes
+        })
     }
 
     fn weakens_when_on(&self, setting: &SecuritySetting, new: &str) -> bool {
@@ -417,7 +513,7 @@ impl SecurityFinder<'_> {
                     && !narrows_traffic(last_name)
                     && !(last_name.starts_with("source") && self.is_outbound(name))
             }
-            other => is_setting || other == PRIVILEGED,
+            other => is_setting || fold_name(other) == PRIVILEGED,
         }
     }
 
@@ -484,7 +580,10 @@ fn port_bound(side: ResourceSide, bound: &str) -> Option<i32> {
 /// A cheap test for an open address range, a privileged container, a public grant or a value such as `public`.
 fn may_grant(json: &str) -> bool {
     json.split('/').skip(1).any(starts_with_short_prefix)
-        || json.contains(PRIVILEGED)
+        || json
+            .as_bytes()
+            .windows(PRIVILEGED.len())
+            .any(|word| word.eq_ignore_ascii_case(PRIVILEGED.as_bytes()))
         || may_have_public_grant(json)
         || is_one_of(&ATTRIBUTES.open_values, json)
 }

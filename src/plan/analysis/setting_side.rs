@@ -1,11 +1,10 @@
 //! One side of a security setting, with what the values around it say about it.
 
-use super::permissions::{EXCEPTION_KEYS, Exceptions, identity_condition, is_deny_rule};
+use super::permissions::is_deny_rule;
 use crate::diff::decide::SiteContext;
 use crate::report::ReviewedResource;
 use crate::schema::ShownValue;
 use crate::secrets::shown_values;
-use crate::syntax::cursor::Cursor;
 use json_diff::json::{Document, NodeId};
 
 /// The old or the new value of a setting.
@@ -15,36 +14,16 @@ pub struct SettingSide {
     /// The part that a report displays.
     pub shown: String,
     pub is_in_deny_rule: bool,
-    /// The JSON of the statement around it, if that belongs to an identity policy and has a condition.
-    pub conditional_statement: Option<String>,
-    /// The exclusions of the enclosing statement.
-    pub exceptions: Vec<Exceptions>,
 }
 
 impl SettingSide {
     pub fn absent() -> SettingSide {
-        SettingSide {
-            json: Some(String::new()),
-            shown: String::new(),
-            is_in_deny_rule: false,
-            conditional_statement: None,
-            exceptions: Vec::new(),
-        }
+        SettingSide { json: Some(String::new()), shown: String::new(), is_in_deny_rule: false }
     }
 
     /// Records what a value around the setting says about it.
     pub fn add_enclosing(&mut self, document: &Document, outer: NodeId) {
         self.is_in_deny_rule |= is_deny_rule(document, outer);
-        let statement = Cursor::at(document, outer);
-        self.exceptions.extend(EXCEPTION_KEYS.into_iter().filter_map(|key| Exceptions::of(statement, key)));
-        if identity_condition(document, outer).is_some() {
-            self.conditional_statement = Some(document.raw(outer).to_owned());
-        }
-    }
-
-    /// The `NotAction` or the `NotResource` of the statement around it.
-    pub fn excepted(&self, key: &str) -> Option<&Exceptions> {
-        self.exceptions.iter().find(|exceptions| exceptions.key == key)
     }
 
     pub fn both(reviewed: &ReviewedResource, context: &SiteContext) -> [SettingSide; 2] {

@@ -55,6 +55,6 @@ fn inserted(stack: &StackChanges, at: StackPosition) -> Option<InsertedElement> 
     Some(InsertedElement {
         resource: at.0,
         values: plan.values_as(index, Action::Create),
-        security_changes: plan.security_changes(index, Action::Create, &reviewed, &[]),
+        security_changes: plan.review_security(index, Action::Create, &reviewed, &[]).changes,
     })
 }

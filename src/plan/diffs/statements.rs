@@ -30,13 +30,15 @@ struct Statement(IndexMap<String, Vec<StatementItem>>);
 impl ReviewedPlan {
     pub fn statement_changes(&self, id: ChangeId) -> Vec<StatementChange> {
         let Some(change) = self.change(id) else { return Vec::new() };
-        let is_template = (change.tool.template_form)(&change.r#type).is_some();
-        if !is_template || self.happens(id) != Action::Update || change.has_elided_values() {
+        if self.happens(id) != Action::Update {
             return Vec::new();
         }
 
-        let regrouped: Vec<String> = change.regrouped_policies.iter().map(Path::to_string).collect();
-        let mut changes = self.edited_statements(id, &regrouped);
+        let rewritten = &self.analysis(id).security.rewritten_policies;
+        let regrouped: Vec<String> = rewritten.iter().map(|policy| format!("{policy}{STATEMENT}")).collect();
+        let has_sentences =
+            (change.tool.template_form)(&change.r#type).is_some() && !change.has_elided_values();
+        let mut changes = if has_sentences { self.edited_statements(id, &regrouped) } else { Vec::new() };
         changes.extend(regrouped.into_iter().map(|policy| StatementChange {
             policy,
             is_added: false,

@@ -1,13 +1,13 @@
 //! Converts the transitions of a stack to the plan model.
 
-use super::sdk_calls::makes_unknown_call;
 use super::difference::{Differ, Symbol};
 use super::display::Formatter;
 use super::parameters::StackParameters;
 use super::profile::{CONDITIONAL, PROFILE, TYPE_CHANGE};
+use super::sdk_calls::makes_unknown_call;
 use super::transition::{Definition, Transition, Transitions};
 use super::value::{Expr, split_reference};
-use super::{access, constructs, disks, regrouping, renames, revisions, warnings};
+use super::{access, constructs, disks, renames, revisions, warnings};
 use crate::model::{ChangeValues, Dependency, OldObject, Rename, ResourceChange, Section, SideSpans, Truth};
 use crate::schema::{Action, Certainty, Event, LinkKind, ReplaceOrder, Stated};
 use crate::tools::common::builder::PlanBuilder;
@@ -37,7 +37,7 @@ impl StackEmitter<'_> {
             change.construct_name = name;
             change.next_version = successors.get(resource.id.as_str()).and_then(|id| index_of(id));
             change.attaching_holders = access::attaching_holders(resource, &all, outputs);
-            change.regrouped_policies = regrouping::regrouped_policies(resource, self.differ);
+            change.reevaluated_properties = self.reevaluated_properties(resource);
             change.may_be_exported = revisions::may_be_exported(resource, outputs);
             change.rename = renames.next().flatten().map(|rename| Rename { to: first + rename.to, ..rename });
             if let Some((_, false)) = warnings::cleanup_target(resource, resources) {
@@ -94,6 +94,14 @@ impl StackEmitter<'_> {
             replace_paths: resource.forced_by.iter().map(|(path, _)| replace_path(path, resource)).collect(),
             ..ResourceChange::new(&PROFILE, Section::Planned, resource.id.clone(), r#type)
         }
+    }
+
+    fn reevaluated_properties(&self, resource: &Transition) -> Vec<String> {
+        let may_differ = |name: &&String| {
+            let value = resource.latest().properties.get(name);
+            self.differ.differs(value, value) != Truth::No
+        };
+        resource.changed.keys().filter(may_differ).cloned().collect()
     }
 
     /// Records dependencies, and which properties change because of them.

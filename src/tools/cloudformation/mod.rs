@@ -32,7 +32,6 @@ mod predictor;
 mod producers;
 mod profile;
 mod record;
-mod regrouping;
 mod renames;
 mod revisions;
 mod schemas;

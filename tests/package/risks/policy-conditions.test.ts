@@ -34,7 +34,7 @@ describe.each([inTerraform, inTemplates])("%o", (plan) => {
       "an added statement",
       [tagged("StringLike", "a")],
       [tagged("StringLike", "a"), tagged("StringLike", "*")],
-      [],
+      ["*"],
     ],
     ["a value that becomes a wildcard", [tagged("StringLike", "a")], [tagged("StringLike", "*")], ["*"]],
     ["a wildcard under another operator", [tagged("StringEquals", "a")], [tagged("StringLike", "*")], ["*"]],

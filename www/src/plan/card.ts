@@ -12,22 +12,13 @@ import type { DocumentEntry } from "../report/document-types.js";
 import { PAGE_SIZE } from "../report/types.js";
 import { button } from "../ui/fields.js";
 import type { View } from "../ui/text.js";
-import {
-  breakableText,
-  code,
-  count,
-  number,
-  numberedList,
-  omitted,
-  paragraph,
-  showIf,
-  userText,
-} from "../ui/text.js";
+import { breakableText, code, count, number, numberedList, omitted, paragraph, showIf } from "../ui/text.js";
 import { adviceView } from "./advice.js";
 import type { PlanController } from "./controller.js";
 import { graphView } from "./graph.js";
 import { changedLines } from "./lines.js";
 import type { LoadedCard } from "./loaded-document.js";
+import { printedTableView } from "./printed-table.js";
 import { foldView, resourceView } from "./row.js";
 import { similarView } from "./similar.js";
 
@@ -54,7 +45,7 @@ export function cardView(plan: PlanController, card: LoadedCard): View {
       ${guard([view], () => cardHeader(plan, view))}
       ${chunksOf(folded(rows), CHUNK_ROWS).map((chunk) => chunkView(plan, chunk))}
       ${unloadedView(plan, view, unloaded, rows.length > 0)}
-      ${guard([view], () => [shiftsView(view.shifts), tracesView(view.traces), view.tables.map(tableView)])}
+      ${guard([view], () => [shiftsView(view.shifts), tracesView(view.traces), view.tables.map(printedTableView)])}
       ${guard([card], () => foldedAttributesView(rows))}
     </section>`;
   });
@@ -162,11 +153,6 @@ function shiftsView(shifts: Truncated<ShiftView>): View {
     <h4>Existing elements at a new index</h4> <ul>${items}</ul> ${omitted(shifts.omitted, "element")}
   </footer>`,
   );
-}
-
-function tableView(lines: readonly string[]): View {
-  const rows = lines.map((line) => html`${userText(line)}${"\n"}`);
-  return html`<pre class="printed-table" tabindex="0" role="group" aria-label="Table from cdk diff">${rows}</pre>`;
 }
 
 function tracesView(traces: Truncated<TraceView>): View {

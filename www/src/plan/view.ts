@@ -5,7 +5,7 @@ import { guard } from "lit/directives/guard.js";
 import { keyed } from "lit/directives/keyed.js";
 import { repeat } from "lit/directives/repeat.js";
 import { groupBy } from "#package/text/collections.js";
-import { isCaveat } from "#package/view/captions.js";
+import { isCaveat, TABLES_TITLE } from "#package/view/captions.js";
 import { CARD_KINDS } from "#package/view/document/types.js";
 import type { PlanAlert, PlanSummary } from "#package/view/types.js";
 import type { DocumentOverview } from "../report/document-types.js";
@@ -59,7 +59,15 @@ function summaryView(
     ${summary.alerts.filter(isCaveat).map(alertView)}
     ${showIf(hasRisk || causes !== "", totals)}
     ${otherRisksView(plan, riskList)}
+    ${tablesLink(plan)}
     ${previous && !plan.hidesPrevious ? previousPlanView(plan, previous) : null}`;
+}
+
+/** `cdk diff` has no values for a new resource, so only its tables show the access that one gets. */
+function tablesLink({ loader, context }: PlanController): View {
+  const hasTables = [...loader.document.cards.values()].some(({ view }) => view.kind === "tables");
+  const link = button(TABLES_TITLE, () => context.navigation.to(".printed-table"), "link");
+  return showIf(hasTables, html`<p class="tables-link">${link}</p>`);
 }
 
 function previousPlanView(
@@ -96,7 +104,7 @@ function stacksView(plan: PlanController, { stacks, contents }: DocumentOverview
       <p>${headline}${showIf(!stack.isUnchanged, html` · <span data-risk=${stack.risk.worst}>${stack.risk.label}</span>`)}</p>
     </header>`;
     const ofStack = byStack.get(index) ?? [];
-    const hasCauses = ofStack[0]?.view.kind === "cause";
+    const hasCauses = ofStack.some(({ view }) => view.kind === "cause");
     const sections = contents[index];
     return html`${heading} ${guard([sections, hasCauses], () => sections && contentsView(plan, sections, hasCauses))} ${repeat(
       ofStack,

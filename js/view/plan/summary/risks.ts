@@ -102,7 +102,7 @@ function securityRiskOf(resource: Resource): RiskKind | null {
   if (first.mayWeaken) return first.isNew ? "exposure" : "security";
 
   const isUpdate = happensTo(resource).action === "update";
-  if (!isUpdate || existingHolders(resource).length > 0) return null;
+  if (!isUpdate || resource.followsLatestValue || existingHolders(resource).length > 0) return null;
 
   const rows = rowsOf(resource).filter((row) => securityAt(resource, row.within ?? row.path));
   return rows.length > 0 && rows.every(isCleared) ? null : "unjudged";
