@@ -111,6 +111,10 @@ export const OWNERS = {
   }),
   ReadsEmpty: (situation, context) =>
     readsEmpty(situation.properties, stopgap("Until then", situation, context)),
+  ZeroBlock: ({ block }) => ({
+    reading: `${code(block)} has only zero values.`,
+    text: "If this diff returns after an apply, the block is not read back as configured.",
+  }),
   EqualValues: () => ({
     reading: "The provider reports a change, but no visible input differs.",
     text: `If the diff returns after an apply, ${UPGRADE}.`,

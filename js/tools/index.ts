@@ -29,7 +29,7 @@ export const hasKeyTable = (tool: { id: string } | undefined): boolean => tool?.
 /** Display names. */
 export const FORMAT = {
   "terraform-plan": "Terraform plan",
-  "terraform-text": "Terraform plan text",
+  "terraform-text": "Terraform or OpenTofu plan text",
   "terraform-stream": "Terraform message stream",
   "pulumi-text": "Pulumi preview text",
   "pulumi-preview": "Pulumi preview",

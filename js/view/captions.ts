@@ -146,12 +146,8 @@ export const cascadeCaption = ({ total, totals }: CascadeView): string =>
   `Affects ${pluralize(total, "resource")}${totals.length > 1 ? ` (${totals.join(", ")})` : ""}`;
 
 /** The nodes that a tree lists, and the number of dependents that neither they nor the module totals account for. */
-export function treeOf({ nodes, modules, total }: CascadeView): Truncated<CascadeNode> {
-  const items = nodes.filter(({ depth, isRolledUp }) => depth > 0 && !isRolledUp);
-  return {
-    items: modules.length === 0 ? items : items.map((node) => ({ ...node, depth: 1 })),
-    omitted: total - sumBy([...items, ...modules], ({ count }) => count),
-  };
+export function treeOf({ nodes, omitted }: CascadeView): Truncated<CascadeNode> {
+  return { items: nodes.filter(({ depth }) => depth > 0), omitted };
 }
 
 /** For example "via `vpc_id`; also depends on `aws_subnet.a`". Indentation usually shows the parent in the tree. */

@@ -255,6 +255,8 @@ codes! {
     PlanUnread "plan-unread" Error;
     /// The run failed or was interrupted, so changes may be missing.
     PlanIncomplete "plan-incomplete" Error;
+    /// The apply of a plan failed, so only some of its changes may have been made.
+    ApplyFailed "apply-failed" Error;
     /// Plan text that is partial, damaged or inconsistent with its own summary.
     PlanFragment "plan-fragment" Error;
     /// Information that plan text lacks and JSON would add.

@@ -26,6 +26,7 @@ fn suits_review(changed: &ChangedAttributes, advice: &Advice) -> bool {
     let explains_replacement = changed.is_replaced() && advice.remaining.is_empty();
     match &advice.situation {
         Situation::SecretChanged { properties, .. } => properties.len() == changed.attributes.len(),
+        Situation::ZeroBlock { .. } => false,
         Situation::Edited { .. } => explains_replacement,
         Situation::Added { .. }
         | Situation::Unset { .. }

@@ -97,6 +97,7 @@ situations! {
     ProviderSetting { properties: Vec<FixedProperty> } => Provider,
     NewDefault { properties: Vec<FixedProperty>, can_ignore: bool, is_imported: bool } => Provider,
     ProbableDefault { properties: Vec<FixedProperty>, can_ignore: bool } => Provider,
+    ZeroBlock { block: String } => Inspect,
     ReadsEmpty { properties: Vec<FixedProperty>, can_ignore: bool } => Provider,
     EqualValues {} => Provider,
 

@@ -113,8 +113,10 @@ fn with_uncertain_type((impact, stake): Assessed) -> Assessed {
 
 fn assess_action(plan: &ReviewedPlan, id: ChangeId, action: Action) -> Option<Assessed> {
     let change = &plan.changes()[id];
-    let is_retained =
-        action == Action::Forget && change.old_object == OldObject::Survives && !change.is_removal_requested;
+    // An object that the user only stops managing matters once its users switch to an empty one.
+    let is_retained = action == Action::Forget
+        && change.old_object == OldObject::Survives
+        && (!change.is_removal_requested || plan.is_superseded(id));
     if !is_retained && !matches!(action, Action::Update | Action::Replace | Action::Delete) {
         return None;
     }
@@ -149,10 +151,7 @@ fn assess_action(plan: &ReviewedPlan, id: ChangeId, action: Action) -> Option<As
 }
 
 /// The impact on a retained or backed-up object that only its tool knows to be stateful.
-fn stated_safeguard(
-    change: &ResourceChange,
-    assessed: Option<&Assessed>,
-) -> Option<Assessed> {
+fn stated_safeguard(change: &ResourceChange, assessed: Option<&Assessed>) -> Option<Assessed> {
     let stake = assessed.and_then(|(_, stake)| stake.as_ref());
     if !change.tool.lists_own_resources || stake.is_some_and(|stake| stake.holds_data == HoldsData::Surely) {
         return None;

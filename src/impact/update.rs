@@ -92,7 +92,12 @@ fn is_on(value: &Setting) -> Option<bool> {
 }
 
 /// Compares the periods of repeated rules in ascending order, because a plan does not say which old rule became which new one.
-pub fn is_shortened(update: &LossyUpdate, settings: &ResourceSettings, old: &[Setting], new: &[Setting]) -> bool {
+pub fn is_shortened(
+    update: &LossyUpdate,
+    settings: &ResourceSettings,
+    old: &[Setting],
+    new: &[Setting],
+) -> bool {
     let default = update.default.map_or(f64::INFINITY, f64::from);
     let count = old.len().max(new.len()).max(1);
     let periods = |values: &[Setting], keeps_zero: bool, unset: f64| {

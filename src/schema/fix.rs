@@ -180,6 +180,8 @@ words! { (test)
         Ambiguous = "ambiguous",
         /// Some values differ, and nothing else links the two.
         ValuesDiffer = "values-differ",
+        /// The two are alike, but other resources of their modules differ.
+        SiblingsDiffer = "siblings-differ",
         /// Only the settings of a generated value are equal.
         Generated = "generated",
         /// A credential has another name or key, so the move may cancel its rotation.

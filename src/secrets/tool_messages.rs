@@ -29,7 +29,7 @@ pub fn redacted_problems(plan: &Plan, declared: &SecretTexts) -> Vec<Problem> {
 /// The notes of a cause have the values of an edited declaration.
 fn may_quote_values(problem: &Problem) -> bool {
     match problem.code {
-        Code::PlanIncomplete | Code::PlanWarning => true,
+        Code::PlanIncomplete | Code::ApplyFailed | Code::PlanWarning => true,
         Code::PredictionCause => !problem.notes.is_empty(),
         _ => false,
     }

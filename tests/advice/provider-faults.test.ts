@@ -73,6 +73,12 @@ testRules({
     right: plan({ type: "snowflake_view", ...drifted({ comment: "Orders" }, { comment: "" }) }),
     nearMiss: plan({ type: "snowflake_view", before: { comment: "" }, after: { comment: "Orders" } }),
   },
+  "provider_faults::zero_block": {
+    situation: "ZeroBlock",
+    source: "Made for this test",
+    right: text("update", ["+ schedule {", "+ paused = false", "}"]),
+    nearMiss: text("update", ["+ schedule {", "+ paused = false", "# (2 unchanged attributes hidden)", "}"]),
+  },
   "provider_faults::equal_values": {
     situation: "EqualInputs",
     source: "https://github.com/pulumi/pulumi-azure-native/issues/3311",

@@ -198,15 +198,6 @@ describe("leaves out", () => {
       /ambiguous/,
     ],
     [
-      "a module that is only half equal",
-      planOf([
-        ...likely("module.a.demo_a.x", "module.b.demo_a.x"),
-        deleted("module.a.demo_b.x", { label: "first" }),
-        created("module.b.demo_b.x", { label: "second" }),
-      ]),
-      /values differ/,
-    ],
-    [
       "a stateful resource with only equal values",
       planOf(likely("aws_ebs_volume.x", "aws_ebs_volume.y")),
       /hold data/,
@@ -250,6 +241,16 @@ describe("leaves out", () => {
     const result = emit(plan);
     expect(result).toMatchObject({ status: 0, moves: [], reasons: [expect.stringMatching(reason)] });
     expect(result.stderr).not.toContain(SECRET);
+  });
+
+  test("a module that is only half equal, and says which half differs", () => {
+    const plan = planOf([
+      ...likely("module.a.demo_a.x", "module.b.demo_a.x"),
+      deleted("module.a.demo_b.x", { label: "first" }),
+      created("module.b.demo_b.x", { label: "second" }),
+    ]);
+    const reasons = [/^other resources/, /^some values/].map((reason) => expect.stringMatching(reason));
+    expect(emit(plan)).toMatchObject({ status: 0, moves: [], reasons });
   });
 
   test("only the doubtful part of a plan, and lists all of it with --verbose", () => {

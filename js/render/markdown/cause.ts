@@ -1,7 +1,7 @@
 // One cause in a comment: the edit as heading, its resources, one diff, the effect on data, and the advice.
 
 import { capitalize, joined, pluralize, unlessEmpty } from "../../text/strings.js";
-import { adviceLabel, headingOf, treeOf } from "../../view/captions.js";
+import { adviceLabel, headingOf } from "../../view/captions.js";
 import { isDeep } from "../../view/plan/change/cascade.js";
 import { code, joinRich, plainText, rich } from "../../view/rich-text.js";
 import type { AdviceView, ChangeView, RichText } from "../../view/types.js";
@@ -40,8 +40,8 @@ const swapTitle = ({ successor }: ChangeView): string =>
 /** For example "**Replaces** `aws_db_instance.main` (`orders`)". */
 function actionsText({ effects, objectName }: ChangeView): string {
   const clauses = effects.actions.map(
-    ({ verb, subject }, index) =>
-      `${index === 0 ? bold([capitalize(verb)]) : inline([verb])} ${inline(subject)}`,
+    ({ verb, order, subject }, index) =>
+      `${index === 0 ? bold([capitalize(verb)]) : inline([verb])} ${order ? `(${order}) ` : ""}${inline(subject)}`,
   );
   return joined(clauses) + (objectName === undefined ? "" : ` (${inline(code(objectName))})`);
 }
@@ -65,8 +65,8 @@ function remarksOf(change: ChangeView): RichText {
 
 /** Names the destroyed types if the diff only counts some resources. */
 function typesText({ members, cascade, effects: { destroyedTypes } }: ChangeView): RichText {
-  const isRolledUp = cascade !== null && cascade.modules.length + treeOf(cascade).omitted > 0;
-  if (destroyedTypes.length === 0 || !(members.omitted > 0 || isRolledUp)) return [];
+  const omitted = members.omitted + (cascade?.omitted ?? 0);
+  if (destroyedTypes.length === 0 || omitted === 0) return [];
   return rich`Destroyed or replaced types: ${joinRich(destroyedTypes.map(code), ", ")}.`;
 }
 

@@ -35,9 +35,9 @@ import { notableHidden } from "./omissions.js";
 
 /** For example "replace aws_db_instance.main (data loss)". */
 export function hunkTitle(heading: ResourceHeading, name: RichText): string {
-  const dataLoss = dataLossCaption(heading);
+  const remarks = [heading.unusualOrder, dataLossCaption(heading)].filter(Boolean).join(", ");
   const label = heading.isLabelNoun ? `${heading.label} of` : heading.label;
-  const parts = [label, plainText(name), nameCaption(heading), dataLoss && `(${dataLoss})`];
+  const parts = [label, plainText(name), nameCaption(heading), remarks && `(${remarks})`];
   const title = parts.filter(Boolean).join(" ");
   return heading.routine ? `${title}: ${heading.routine}` : title;
 }
@@ -195,10 +195,8 @@ export function cascadeHunks(cascade: CascadeView): DiffHunk[] {
       ...attributesDiff(node.attributes).map((line) => `${line[0]} ${indentation} ${line.slice(1)}`),
     ];
   });
-  const modules = cascade.modules.map(({ name, totals }) => `  ${name}: ${totals.join(", ")}`);
   return hunkOf(cascadeCaption(cascade).toLowerCase(), [
     ...lines,
-    ...modules,
     ...moreLines(tree.omitted),
     ...hiddenLines(cascade),
   ]);

@@ -163,9 +163,9 @@ function memberLines(change: ChangeView, columns: number): Line[] {
   return [...title, ...indent([...lines, ...moreLines(omitted)], sole ? 4 : 2)];
 }
 
-/** Prints a cascade as an indented tree, followed by the totals of the modules that are rolled up. */
+/** Prints a cascade as an indented tree. */
 function treeLines(cascade: CascadeView, columns: number): Line[] {
-  const { modules, elsewhere, total } = cascade;
+  const { elsewhere, total } = cascade;
   const tree = treeOf(cascade);
   const lines = tree.items.flatMap((node) => {
     const width = columns - 2 * node.depth;
@@ -183,12 +183,10 @@ function treeLines(cascade: CascadeView, columns: number): Line[] {
     return indent([first, ...indent(rest, node.symbol.length + 1)], 2 * node.depth);
   });
 
-  const nameWidth = Math.max(0, ...modules.map(({ name }) => name.length));
-  const totals = modules.map(({ name, totals }) => [name.padEnd(nameWidth), "  ", totals.join(", ")]);
   return [
     ...(total === 0 ? [] : [[`${cascadeCaption(cascade)}:`]]),
     ...lines,
-    ...indent([...totals, ...moreLines(tree.omitted), ...hiddenLines(cascade, columns - 2)], 2),
+    ...indent([...moreLines(tree.omitted), ...hiddenLines(cascade, columns - 2)], 2),
     ...(elsewhere.length === 0 ? [] : wrap(richLine(elsewhere), columns)),
   ];
 }

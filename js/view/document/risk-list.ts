@@ -29,7 +29,8 @@ export function riskList(plan: PlainPlan, { risk: { worst }, isIncomplete }: Pla
 
   const inTitle = worst === "none" || UNLINKED_TITLES.includes(worst) ? undefined : risks.get(worst);
   const view = {
-    atRisk: linksTo(inTitle ?? []),
+    // The title names a single resource itself.
+    atRisk: linksTo(inTitle && (inTitle.length > 1 || worst === "security") ? inTitle : []),
     assurance: dataAssurance(risks, worst, !isIncomplete),
     lines: statements.map(riskLine),
   };

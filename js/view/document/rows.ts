@@ -166,7 +166,7 @@ function changeReader(context: GroupContext): ChangeReader {
   const [cause] = group.causes;
   const dependents = new Set(group.dependents);
   const readRoot = group.isEdit && cause ? editChanges(context, cause) : similarChanges(context);
-  const readDependent = dependentReader(undefined, options, revisedIds(group.roots));
+  const readDependent = dependentReader(undefined, group.lookup, options, revisedIds(group.roots));
 
   return (resource) => {
     if (!dependents.has(resource)) return readRoot(resource);

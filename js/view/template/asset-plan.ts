@@ -1,6 +1,8 @@
 // Recognizes a deployment in which everything follows from new CDK assets.
 
 import { happensTo, hasAction, isInTemplate, isRevision } from "../../model/actions.js";
+import { onlyFollowsLatest } from "../../model/latest-values.js";
+import { lookupIn } from "../../model/lookup.js";
 import type { PlainPlan, Resource } from "../../model/report.js";
 import { rowsOf } from "../../model/rows.js";
 import { pluralize } from "../../text/strings.js";
@@ -34,11 +36,11 @@ function changesStackItself({ diagnostics, stacks }: PlainPlan): boolean {
 
 /** The number of resources with a new asset. Null if a change does not follow from one. */
 function countNewAssets({ resources, outputs, outline }: OutlinedStack): number | null {
-  const changes = resources.filter((each) => hasAction(each) && !each.followsLatestValue);
+  const changes = resources.filter((each) => hasAction(each) && !onlyFollowsLatest(each));
   if (!changes.every(isInPlace) || outline.others.length > 0) return null;
   if (!outputs.filter(hasAction).every((output) => rowsOf(output).every(isUnknown))) return null;
 
-  const diffOf = dependentReader(undefined, {}, revisedIds(changes));
+  const diffOf = dependentReader(undefined, lookupIn(resources), {}, revisedIds(changes));
   const withAssets: Resource[] = [];
   for (const resource of changes.filter(hasDiff)) {
     const edits = diffOf(resource).attributes.filter((row) => hasOwnEdits({ attributes: [row] }));

@@ -37,6 +37,7 @@ export function foldedRows(
     limit: limitOf("attributes", options),
     showsAll: options.verbose,
     isNewObject: happensTo(resource).action === "replace",
+    listsChangedSecrets: options.tool?.appliesPlan === true,
     ...folding,
   });
 }
@@ -52,11 +53,12 @@ export function attributesOf(
   const view = (row: DiffRow): AttributeView => ({
     ...attributeView(row, options, resource, sources.get(row)),
     ...(isUpdateWithValues && lacksValues(row) && { summary: "values not shown" }),
+    ...(isUnknown(row) && !isDocument(row.old) && { becomesUnknown: true }),
   });
   if (options.verbose || folding.showsAll)
     return { attributes: withOneCondition(shown, view, options), hidden };
 
-  const unknown = onlyNamedRows(shown, folding.links !== undefined);
+  const unknown = onlyNamedRows(shown);
   const dependencies = isInTemplate(resource) ? shown.filter(isDependsOn) : [];
   const summarized = new Set([...unknown, ...dependencies]);
 
@@ -78,13 +80,10 @@ export function attributesOf(
 }
 
 /** The rows that become unknown, and whose old values say nothing. */
-function onlyNamedRows(rows: readonly DiffRow[], isDependent: boolean): DiffRow[] {
-  // The old values of a dependent are mostly IDs, which would keep its instances from sharing a line.
+function onlyNamedRows(rows: readonly DiffRow[]): DiffRow[] {
   const wasUnset = (row: DiffRow) => (row.old?.type ?? "null") === "null" && !row.forcesReplace;
-  const named = rows.filter(
-    (row) => isUnknown(row) && !row.context && (isDependent ? !isDocument(row.old) : wasUnset(row)),
-  );
-  return named.length < (isDependent ? 1 : 2) ? [] : named;
+  const named = rows.filter((row) => isUnknown(row) && !row.context && wasUnset(row));
+  return named.length < 2 ? [] : named;
 }
 
 function withSentence(row: AttributeView, sentence: string[] | null): AttributeView {
@@ -113,7 +112,7 @@ const unknownNames = (rows: readonly DiffRow[]): AttributeView => ({
   summary: "known after apply",
   forcesReplacement: rows.every(({ forcesReplace }) => forcesReplace),
   label: "Known after apply",
-  kind: "unknown-names",
+  becomesUnknown: true,
   notable: false,
   note: [],
 });

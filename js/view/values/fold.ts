@@ -27,8 +27,10 @@ export interface Folding {
   /** Whether the rows also stand for a deletion, so that equivalent and masked values are shown. */
   keepsOldValues?: boolean;
   substitutions?: readonly Substitution[] | undefined;
-  /** For a dependent, the properties that its heading names as the links to its parents. */
-  links?: readonly string[] | undefined;
+  /** For a dependent, whether a link in its heading stands for the old value of a row. */
+  isLinked?: (row: DiffRow) => boolean;
+  /** Whether the tool lists a sensitive value only if it changes. */
+  listsChangedSecrets?: boolean;
   /** In a comparison with a successor, whether a row only serves the tool. */
   isBookkeeping?: (row: DiffRow) => boolean;
 }
@@ -60,7 +62,7 @@ function classifier(
   { because }: FoldedResource,
   folding: Folding,
 ): (row: DiffRow) => FoldReason {
-  const { isNewObject, substitutions = [], links } = folding;
+  const { isNewObject, substitutions = [], isLinked } = folding;
   const byPath = new Map(rows.map((row) => [row.path, row]));
   const isMirror = (row: DiffRow) => {
     const original = byPath.get(configuredPath(row.path) ?? row.path) ?? row;
@@ -74,7 +76,9 @@ function classifier(
     if (isUnsetZero(row, isNewObject === true)) return "empty";
     if (folding.keepsOldValues) return null;
     if (isCleared(row) && !isTypeMismatch(row)) return "equivalent";
-    return row.old !== null && row.class === "masked" && row.reallyChanges !== "yes" ? "sensitive" : null;
+
+    const mayBeEqual = row.old !== null && row.class === "masked" && row.reallyChanges !== "yes";
+    return mayBeEqual && !folding.listsChangedSecrets ? "sensitive" : null;
   };
 
   const edits = rows.filter((row) => noiseOf(row) === null && !isUnknown(row));
@@ -95,11 +99,9 @@ function classifier(
     const isExplained = noise !== "sensitive" && edited.has(propertyOf(row));
     if (noise !== null && (isExplained || !isCause(row))) return noise;
 
-    // A link can stand for an ID, but never for a document.
-    const isLinked = links?.some((link) => covers(link, row.path)) && !edited.has(propertyOf(row));
-    if (isLinked && isUnknown(row) && !isDocument(row.old)) return "computed";
+    if (isUnknown(row) && !edited.has(propertyOf(row)) && isLinked?.(row)) return "computed";
 
-    const statesCause = row.forcesReplace && links === undefined;
+    const statesCause = row.forcesReplace && isLinked === undefined;
     return !statesCause && repeats(row, substitutions) ? "repeated" : null;
   };
 }

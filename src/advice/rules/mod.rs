@@ -75,6 +75,7 @@ const ATTRIBUTES: &[&[AttributeRule]] = &[
         provider_faults::probable_default,
         provider_faults::reads_empty,
         provider_faults::equal_values,
+        provider_faults::zero_block,
         values::replace_switch,
         values::public_parameter,
         values::yaml_boolean,

@@ -58,6 +58,22 @@ pub fn substitution(old: &str, new: &str) -> Option<[String; 2]> {
     words.iter().all(is_word).then_some(words)
 }
 
+/// The part of a substitution that other values can share. Added or removed words leave out the neighbor that they take, so
+/// `jobs` to `jobs-blue` and `mail` to `mail-blue` both give `["", "-blue"]`.
+pub fn without_neighbor([old, new]: &[String; 2]) -> [String; 2] {
+    let affix = |short: &str, long: &str| {
+        let suffix = long.strip_prefix(short).filter(|rest| !rest.starts_with(char::is_alphanumeric));
+        let prefix = long.strip_suffix(short).filter(|rest| !rest.ends_with(char::is_alphanumeric));
+        suffix.or(prefix).filter(|text| text.contains(char::is_alphabetic)).map(str::to_owned)
+    };
+
+    match (affix(old, new), affix(new, old)) {
+        (Some(added), _) => [String::new(), added],
+        (_, Some(removed)) => [removed, String::new()],
+        _ => [old.clone(), new.clone()],
+    }
+}
+
 /// The numbers of tokens before and after the replaced ones. `old` and `new` must differ.
 fn tokens_around_change(old: &[&str], new: &[&str]) -> (usize, usize) {
     // One word may be replaced several times.

@@ -7,6 +7,7 @@ use super::lists::List;
 use super::renames::first_moved;
 use super::sources::{ChangedValues, Traced};
 use super::stack::{StackChanges, StackPosition};
+use super::substitution::without_neighbor;
 use crate::model::address::{modules, parts};
 use crate::schema::{Action, EditSource, EditSourceKind, PlanCauseKind};
 use std::collections::{BTreeMap, BTreeSet};
@@ -44,7 +45,7 @@ impl<'e> TracedEdit<'e> {
     }
 
     fn words_in(&self, scope: WordScope) -> Option<ClaimKey> {
-        Some(ClaimKey::Words { scope, words: self.edit.words.clone()? })
+        Some(ClaimKey::Words { scope, words: without_neighbor(self.edit.words.as_ref()?) })
     }
 
     fn words_in_module(&self, stack: &StackChanges) -> Option<ClaimKey> {
@@ -132,7 +133,7 @@ fn value_claim(stack: &StackChanges, edit: &OwnEdit, traced: &Traced, words: Opt
     add_sources(&mut claim, traced, entry);
     if !traced.sources.is_empty() {
         claim.cause.kind = PlanCauseKind::Value;
-        let change = edit.words.as_ref().unwrap_or(&edit.values).clone();
+        let change = edit.words.as_ref().map_or_else(|| edit.values.clone(), without_neighbor);
         claim.keys.push(ClaimKey::SourceChange { sources: traced.sources.clone(), change });
     }
     claim.keys.extend(words);

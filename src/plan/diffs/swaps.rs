@@ -60,7 +60,12 @@ pub fn find_swaps(plan: &ReviewedPlan, is_paired: &dyn Fn(ChangeId) -> bool) -> 
         created.retain(|index| !in_edit.contains(index));
     }
 
-    buckets.iter().flat_map(|bucket| swaps_in(plan, bucket)).collect()
+    // A report names a counterpart by its address, which damaged text can give to two resources.
+    let has_two_addresses = |pair: &[ChangeId; 2]| {
+        let [old, new] = pair.map(|index| &plan.changes()[index].address);
+        old != new
+    };
+    buckets.iter().flat_map(|bucket| swaps_in(plan, bucket)).filter(has_two_addresses).collect()
 }
 
 fn buckets_of(plan: &ReviewedPlan, is_paired: &dyn Fn(ChangeId) -> bool) -> Vec<Bucket> {

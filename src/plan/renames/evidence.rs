@@ -152,7 +152,7 @@ impl MoveEvidence {
             return Some((Grade::Certain, None));
         }
         if around.siblings == Siblings::Disagree && !is_identified {
-            return ask(MoveDoubt::ValuesDiffer);
+            return ask(if self.is_distinguished() { MoveDoubt::ValuesDiffer } else { MoveDoubt::SiblingsDiffer });
         }
         if is_linked {
             return likely;

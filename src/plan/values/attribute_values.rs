@@ -1,10 +1,12 @@
 //! Lists the attributes of a resource that is created or destroyed, which has no differences to show them.
 
 use super::computed::{is_computed_block, is_derived};
+use super::ip_addresses::has_ip_address;
 use crate::model::{ATTRIBUTES, ResourceChange, Section};
 use crate::normalize::is_empty;
 use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
+use crate::providers::facts::Trait;
 use crate::report::markers::remove_markers;
 use crate::report::{ReviewedResource, with_unknown_members};
 use crate::schema::{Action, AttributeOrigin, AttributeValue, MaskReason, ValueType};
@@ -151,7 +153,7 @@ impl ValueLister<'_> {
         remove_markers(self.change, &mut value);
 
         let origin = match value.r#type {
-            ValueType::Unknown if self.is_unreadable_policy(path) => AttributeOrigin::Set,
+            ValueType::Unknown if self.is_unreadable_policy(path) || self.is_argument_of_grant(path) => AttributeOrigin::Set,
             ValueType::Unknown => AttributeOrigin::Computed,
             // Any other origin would reveal something about the value.
             _ if value.masked == Some(MaskReason::Declared) => AttributeOrigin::Set,
@@ -171,6 +173,16 @@ impl ValueLister<'_> {
         has_reference
             && name.contains("policy")
             && self.reviewed.knowledge().security_sensitive(path).is_some()
+    }
+
+    /// Whether an attribute of a grant or another security setting is required, or refers to another resource.
+    fn is_argument_of_grant(&self, path: &Path) -> bool {
+        let [Step::Key(name)] = &path.0[..] else { return false };
+        let attribute = self.reviewed.type_facts.as_ref().and_then(|facts| facts.attribute_at(path));
+        let is_argument = attribute.is_some_and(|attribute| !attribute.is(Trait::Computed) && !attribute.is(Trait::ReadOnly))
+            || self.change.dependencies.iter().any(|used| used.property.as_ref() == Some(name));
+
+        is_argument && self.reviewed.knowledge().security_sensitive(&Path::default()).is_some()
     }
 
     /// Whether the provider copies a sensitive attribute to this one without its mark, as from `input` to `output`.
@@ -214,7 +226,9 @@ impl ValueLister<'_> {
             };
         }
         // These identify the object that is destroyed.
-        let is_identifier = name == "id" || ATTRIBUTES.is_address(&self.change.r#type, path);
+        let is_identifier = name == "id"
+            || ATTRIBUTES.is_address(&self.change.r#type, path)
+            || (!self.is_created && has_ip_address(self.document, node));
         let is_read_only = !self.is_created && facts.is_some_and(|facts| facts.is_read_only(path));
         if !is_identifier && (is_derived(&name) || is_read_only) {
             return AttributeOrigin::Computed;

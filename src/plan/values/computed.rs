@@ -1,5 +1,6 @@
 //! Distinguishes the unknown values that a provider computes from those that the configuration supplies.
 
+use super::ip_addresses::has_ip_address;
 use crate::model::{ATTRIBUTES, ResourceChange, Truth, WrittenResource};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::Action;
@@ -25,6 +26,11 @@ pub fn is_computed(
     // The address that a replacement gives up stays visible.
     if ATTRIBUTES.is_address(&change.r#type, path) && reviewed.documents.old_side().is_zero(path) == Truth::No
     {
+        return false;
+    }
+    let old = &reviewed.documents.old;
+    let is_replaced = change.stated_action() == Some(Action::Replace);
+    if is_replaced && path.find(old).is_some_and(|node| has_ip_address(old, node)) {
         return false;
     }
 

@@ -5,6 +5,7 @@ pub mod attribute_values;
 pub mod caches;
 pub mod computed;
 pub mod digest;
+mod ip_addresses;
 pub mod known;
 mod parts;
 pub mod resource_values;

@@ -41,9 +41,15 @@ impl ReviewedPlan {
                     gained.extend(self.created_dependencies(user, property));
                 }
 
-                let lost = referents_only_in(old, new, &removed).into_iter();
-                superseded
-                    .extend(lost.filter(|old| gained.iter().any(|new| self.is_empty_successor(*old, *new))));
+                // Text has no references, so an unknown value there may come from the object that takes the old one's place.
+                let is_unlinked = new.has_unknown && self.changes()[user].has_elided_values();
+                for lost in referents_only_in(old, new, &removed) {
+                    let other_half = if is_unlinked { self.other_half(lost) } else { None };
+                    let swapped = other_half.map(|(created, _)| created);
+                    if gained.iter().chain(&swapped).any(|new| self.is_empty_successor(lost, *new)) {
+                        superseded.insert(lost);
+                    }
+                }
             }
         }
         superseded

@@ -134,7 +134,7 @@ impl TypeFacts {
     }
 
     /// The attribute at exactly this path, if the facts list it.
-    pub(super) fn attribute_at(&self, path: &Path) -> Option<&Attribute> {
+    pub fn attribute_at(&self, path: &Path) -> Option<&Attribute> {
         self.root.along(path).last().flatten()
     }
 

@@ -40,14 +40,13 @@ impl ContainerDefaults {
         }
     }
 
-    /// Marks the rows that a hidden network mode could excuse as undecided. Beside an edit, nothing shows that they force anything.
+    /// Marks the rows that a hidden network mode could excuse as undecided. Nothing shows that they force anything.
     pub fn doubt(&self, rows: &mut [DiffRow]) {
-        let has_edit = self.has_edit(rows);
         for row in rows.iter_mut().filter(|row| self.is_default(row) == Truth::Maybe) {
             row.cause = Cause::Default;
             row.really_changes = ReallyChanges::Unknown;
             row.evidence = Some(Evidence { reason: HIDDEN_NETWORK_MODE.to_owned() });
-            row.forces_replace &= !has_edit;
+            row.forces_replace = false;
         }
     }
 

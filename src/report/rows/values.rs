@@ -29,7 +29,9 @@ pub fn row_values(reviewed: &ReviewedResource, context: &SiteContext) -> [Option
         if is_hidden_whole && is_element && !reviewed.has_positional_scope(&context.path()) {
             shown.redacted_text = masking.by_member(context, value);
         } else if shown.text.is_some() && (is_element || value.is_opaque()) {
-            shown.text = Some(json_of(value, is_element, MAX_DEPTH));
+            // In a block of zero values, an empty member may be what the provider does not read back.
+            let omits_empty = is_element && !value.members().all(|(_, member)| member.is_zero());
+            shown.text = Some(json_of(value, omits_empty, MAX_DEPTH));
         }
     }
     shown

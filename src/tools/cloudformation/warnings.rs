@@ -19,7 +19,7 @@ pub fn find(resources: &Transitions) -> Vec<Problem> {
     let mut problems = name_conflicts(resources);
     for resource in resources.outcomes().filter(|each| each.action != Action::NoOp) {
         let checks =
-            [type_change, named_replacement, rejected_update, policy_change, protection, replacement_note];
+            [type_change, named_replacement, rejected_update, service_token, policy_change, protection, replacement_note];
         problems.extend(checks.iter().filter_map(|check| check(resource)));
         problems.extend(emptied_warning(resource, resources));
     }
@@ -74,6 +74,24 @@ fn rejected_update(resource: &Transition) -> Option<Problem> {
     };
     let message = format!("{outcome}: AWS rejects changes to `{name}` of `{}`", resource.id);
     let note = "Revert the change, or create a resource with another logical ID and migrate to it.";
+    Some(Problem::new(code, message, None).with_note(note))
+}
+
+fn service_token(resource: &Transition) -> Option<Problem> {
+    const TOKEN: &str = "ServiceToken";
+    let (old, new) = (resource.old.as_ref()?, resource.new.as_ref()?);
+    if !old.is_custom() || old.r#type != new.r#type {
+        return None;
+    }
+
+    let is_edited = old.properties.get(TOKEN) != new.properties.get(TOKEN);
+    let (code, outcome) = match resource.changed.get(TOKEN)? {
+        Truth::Yes => (Code::DeploymentFails, "the update is expected to fail"),
+        _ if is_edited => (Code::DeploymentRisk, "the update fails if the value changes"),
+        _ => return None,
+    };
+    let message = format!("{outcome}: CloudFormation does not allow a change to `{TOKEN}` of `{}`", resource.id);
+    let note = "Keep the old handler, or give the resource another logical ID. The old handler then deletes it.";
     Some(Problem::new(code, message, None).with_note(note))
 }
 

@@ -386,15 +386,14 @@ describe("advice", () => {
   });
 });
 
-test("a long cascade rolls up by module, and still names what loses data", () => {
+test("a long cascade names every dependent", () => {
   const users = Array.from("abcdefghijklmn", (letter) => `module.app.${letter}.user`);
   const followers = [...users, "module.app.aws_ebs_volume.data"].map((address) => ({
     ...named(address, `id of ${A}`, null),
     resource: { type: JSON.stringify(address.split(".")[2]) },
   }));
   const plan = review(modulePlan([...RENAMED, ...followers], SHARED));
-  const cascade = planView(plan).sections[0]?.destructive.items[0]?.cascade;
-  expect(cascade?.modules).toMatchObject([{ name: "module.app", count: users.length }]);
+  expect(users.filter((address) => !toMarkdown(plan).includes(address))).toEqual([]);
   expect(toText(plan, 100)).toMatchSnapshot();
   expect(toMarkdown(plan)).toMatchSnapshot();
 });

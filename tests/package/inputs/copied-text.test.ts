@@ -135,9 +135,14 @@ describe("copies", () => {
 
 describe("wrapped lines", () => {
   const LONG = "checkout-payments-worker-with-a-long-name-for-the-production-environment";
+  const renamed = (key: string) => `~ ${key} = "${LONG}-a" -> "${LONG}-b"`;
+
+  test("a sole break in a string, at an unusual width, may have replaced a space", () => {
+    expect(outcome(wrapped(planText("update", [renamed("name")]), 97)).errors).toEqual(["plan-fragment"]);
+  });
 
   test.each([
-    ["Terraform text", planText("update", [`~ name = "${LONG}-a" -> "${LONG}-b"`])],
+    ["Terraform text", planText("update", [renamed("name"), renamed("role")])],
     ["Pulumi diff", FORMATS["Pulumi diff"].replaceAll("main", LONG)],
     ["Terraform JSON", FORMATS["Terraform JSON"].replaceAll("main", LONG.repeat(3))],
     ["Terraform stream", FORMATS["Terraform stream"].replaceAll("main", LONG.repeat(3))],

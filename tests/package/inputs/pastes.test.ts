@@ -99,6 +99,17 @@ test.each([
   expect(errors(text)).toEqual(new Set(["plan-fragment"]));
 });
 
+test("rows that lost their indentation are not taken for the rest of a wrapped heading", () => {
+  const heading = "-/+ demo_thing.with_a_name_that_is_longer_than_its_rows (new resource required)";
+  const rows = [
+    'id: "1" => <computed> (forces new resource)',
+    'zone: "a" => "b" (forces new resource)',
+    "na",
+  ];
+  const { resources } = review([heading, ...rows].join("\n"));
+  expect(resources.map(({ happens }) => happens?.action)).toEqual(["replace"]);
+});
+
 describe("a whole plan", () => {
   const plan = planText("replace", ['~ zone_name = "a" -> "b" # forces replacement']);
 

@@ -31,7 +31,7 @@ function risksIn(plan: Plan) {
 test("each other risk has a line with links, worst first, and its rows repeat it", () => {
   const { atRisk, linked, labeled, prose, isAssured } = risksIn(review(planOf(RISKY_CHANGES)));
 
-  expect(atRisk).toEqual(["aws_dynamodb_table.orders"]);
+  expect(atRisk, "the title names the only resource at risk").toEqual([]);
   expect(isAssured).toBe(false);
   expect(linked).toEqual([
     ["unknown", "store_topic.events"],

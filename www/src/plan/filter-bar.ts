@@ -5,7 +5,7 @@ import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
 import type { DocumentOverview, Filter } from "../report/document-types.js";
 import { inputValue } from "../ui/fields.js";
-import { number, type View } from "../ui/text.js";
+import { number, showIf, type View } from "../ui/text.js";
 import type { PlanController } from "./controller.js";
 
 /** The label of each filter. */
@@ -45,7 +45,7 @@ export function filterBar(plan: PlanController, overview: DocumentOverview): Vie
   </div>`;
 }
 
-/** A radio button for each filter that matches something. */
+/** A radio button for each filter that matches something. "All" has no count, because it also has outputs, which the totals lack. */
 function filtersView(plan: PlanController, { filterCounts, summary }: DocumentOverview): View {
   const isAlerted = summary.alerts.some(({ kind }) => kind === "avoidable");
   const labels = isAlerted ? FILTERS : { ...FILTERS, avoidable: "Avoidable updates" };
@@ -55,7 +55,7 @@ function filtersView(plan: PlanController, { filterCounts, summary }: DocumentOv
 
   const radio = (filter: Filter) => html`<label class="filter" data-filter=${filter}>
     <input type="radio" name="filter" .checked=${live(filter === plan.filter)} @change=${() => plan.setFilter(filter)}>
-    ${labels[filter]} <b>${number(filterCounts[filter] ?? 0)}</b>
+    ${labels[filter]} ${showIf(filter !== "changes", html`<b>${number(filterCounts[filter] ?? 0)}</b>`)}
   </label>`;
   return html`<fieldset class="filters">
     <legend class="visually-hidden">Filter resources</legend>

@@ -1,6 +1,6 @@
 // Why a resource changes, and whether the change is real.
 
-import type { Because, DiffRow, Event } from "../../../generated/types.js";
+import type { Because, DiffRow, Event, Link } from "../../../generated/types.js";
 import { happensTo, hasEvent, isAvoidable, isInTemplate, isPast } from "../../../model/actions.js";
 import { isDestroyed } from "../../../model/impact.js";
 import type { Resource } from "../../../model/report.js";
@@ -119,8 +119,19 @@ function clause(causes: [Because, ...Because[]], resource: Resource): RichText {
       : text({ paths, hasPath: labels.some(Boolean), other, isCreation: action === "create", reasons });
   }
 
-  if (other !== null) return rich`${paths} ${labels.length === 1 ? "depends" : "depend"} on ${other}`;
-  return rich`${paths} ${textFor(CHANGED_BY, by)}`;
+  if (other === null) return rich`${paths} ${textFor(CHANGED_BY, by)}`;
+
+  const parent = soleParent(resource, causes);
+  const through = parent === undefined || parent === of ? "" : rich` through ${code(shortAddress(parent))}`;
+  return rich`${paths} ${labels.length === 1 ? "depends" : "depend"} on ${other}${through}`;
+}
+
+/** The resource from which the causes take their values directly, if there is only one. */
+function soleParent({ parents }: Resource, causes: readonly Because[]): string | undefined {
+  const supplies = ({ property }: Link) =>
+    property === null || causes.some(({ path }) => path !== null && covers(property, path));
+  const [parent, ...others] = new Set(parents.filter(supplies).map(({ from }) => from));
+  return others.length === 0 ? parent : undefined;
 }
 
 /** Names paths as the diff does, and leaves out the elements that it folds. */

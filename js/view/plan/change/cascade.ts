@@ -5,17 +5,10 @@ import { happensTo } from "../../../model/actions.js";
 import type { Lookup } from "../../../model/lookup.js";
 import type { Resource } from "../../../model/report.js";
 import { groupBy, type NonEmpty, sumBy } from "../../../text/collections.js";
-import { outermostModule, tableType } from "../../../text/names.js";
+import { tableType } from "../../../text/names.js";
 import { limitOf } from "../../limits.js";
 import { rich } from "../../rich-text.js";
-import type {
-  AttributeView,
-  CascadeEdge,
-  CascadeNode,
-  CascadeView,
-  ModuleTotal,
-  ResourceSet,
-} from "../../types.js";
+import type { AttributeView, CascadeEdge, CascadeNode, CascadeView, ResourceSet } from "../../types.js";
 import type { DiffView } from "../../values/attributes.js";
 import { totalHidden } from "../../values/hidden.js";
 import { collapse, MIN_COLLAPSED, resourceSet } from "../outline/collapse.js";
@@ -48,9 +41,6 @@ export const LINK_TEXT: Partial<Record<Link["kind"], string>> = {
   provider: "provider",
 };
 
-/** A longer tree rolls up by module. */
-const MAX_TREE = 12;
-
 /**
  * Builds the tree of the resources that a group affects. `root` represents all roots of the group. Returns null if
  * they affect nothing.
@@ -67,8 +57,8 @@ export function cascadeView(
   const dependents = byPlace.get("here") ?? [];
   const elsewhere = byPlace.get("elsewhere") ?? [];
 
-  const diffOf = dependentReader(group.causes[0], options, revisedIds(group.roots));
-  const { nodes, modules } = buildGraph({ ...group, dependents }, root, diffOf, qualified);
+  const diffOf = dependentReader(group.causes[0], group.lookup, options, revisedIds(group.roots));
+  const nodes = buildGraph({ ...group, dependents }, root, diffOf, qualified);
 
   const verb = dependents.length > 0 ? "Also affects" : "Affects";
   const cascade = {
@@ -77,20 +67,19 @@ export function cascadeView(
     totals: totalsOf(dependents),
     omitted: 0,
     hidden: totalHidden(dependents.flatMap((each) => diffOf(each).hidden)),
-    modules,
     elsewhere:
       elsewhere.length === 0 ? [] : rich`${verb} ${nameList(elsewhere, qualified)}, listed separately.`,
   };
   return abridge(cascade, limitOf("nodes", {}));
 }
 
-/** Builds the nodes of the root, its dependents and their external parents, and totals the modules that roll up. */
+/** Builds the nodes of the root, its dependents and their external parents. */
 function buildGraph(
   group: ChangeGroup,
   root: ResourceSet,
   diffOf: (resource: Resource) => DiffView,
   qualified: boolean,
-): Pick<CascadeView, "nodes" | "modules"> {
+): CascadeNode[] {
   const { roots, dependents } = group;
   const successors = group.isEdit ? [] : group.created;
   const members = new Set([...roots, ...successors, ...dependents]);
@@ -109,12 +98,7 @@ function buildGraph(
     sets.flatMap(({ resources }, node) => resources.map((each) => [each, node] as const)),
   );
 
-  const canRollUp = ({ resources: [first], set }: NodeContents) =>
-    parents.has(first) && moduleOf(first) !== "" && !mayLoseData(set) && !hasOwnEdits(diffOf(first));
-  const rolledUp = new Set(sets.length - external.size > MAX_TREE ? sets.filter(canRollUp) : []);
-
-  const nodes = sets.map((entry, node): CascadeNode => {
-    const { resources, set } = entry;
+  return sets.map(({ resources, set }, node): CascadeNode => {
     const [first] = resources;
     const isDependent = parents.has(first);
     const attributes = isDependent ? editsOf(first) : [];
@@ -126,11 +110,8 @@ function buildGraph(
       depth: 0,
       isExternal: external.has(first),
       attributes,
-      isRolledUp: rolledUp.has(entry),
     };
   });
-
-  return { nodes, modules: moduleTotals([...rolledUp].flatMap(({ resources }) => resources)) };
 }
 
 /** Merges the parents of a node's resources into one edge from each other node. */
@@ -155,16 +136,6 @@ export const isDeep = ({ nodes }: CascadeView): boolean =>
 
 const totalsOf = (resources: readonly Resource[]): string[] =>
   actionTotals(resources).map(({ text }) => text);
-
-/** The outermost module call, or an empty string. */
-const moduleOf = ({ address }: Resource): string => outermostModule(address);
-
-/** The largest first. Modules beyond the limit are left to the count of omitted resources. */
-const moduleTotals = (resources: readonly Resource[]): ModuleTotal[] =>
-  [...groupBy(resources, moduleOf)]
-    .sort(([, a], [, b]) => b.length - a.length)
-    .slice(0, limitOf("related", {}))
-    .map(([name, all]) => ({ name, count: all.length, totals: totalsOf(all) }));
 
 /** Reports from earlier releases have no parents, so their dependents are attached to the root. */
 function parentsIn(
@@ -222,6 +193,7 @@ function collapseDependents(
     return JSON.stringify([
       resource.type,
       heading.label,
+      heading.symbol,
       parents.get(resource)?.map((each) => [each.resource.id, each.via]),
     ]);
   });
@@ -284,11 +256,7 @@ export function abridge(cascade: CascadeView, limit: number): CascadeView {
 
 /** Each criterion outweighs all those after it. */
 function importanceOf(node: CascadeNode): number {
-  return (
-    4 * Number(mayLoseData(node)) +
-    2 * Number(hasOwnEdits(node)) +
-    Number(!node.isRolledUp || node.destructive)
-  );
+  return 4 * Number(mayLoseData(node)) + 2 * Number(hasOwnEdits(node)) + Number(node.destructive);
 }
 
 /** Lists a subtree, each node before its children. */

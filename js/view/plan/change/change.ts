@@ -10,6 +10,7 @@ import {
   modifiesObject,
 } from "../../../model/actions.js";
 import type { Resource } from "../../../model/report.js";
+import { rowsOf } from "../../../model/rows.js";
 import { emptyList } from "../../../text/collections.js";
 import { typeNames } from "../../../text/names.js";
 import { firstOf } from "../../../text/strings.js";
@@ -214,6 +215,9 @@ export function notesOf(resource: Resource, tool: Tool | undefined): RichText[] 
   const notes: RichText[] = [];
   if (deferred !== null) notes.push(rich`Deferred to a later run: ${code(deferred)}.`);
   if (isPast(resource)) return notes;
+
+  const hasValues = action === "update" && because.length === 0 && resource.counts.unchanged > 0;
+  if (hasValues && rowsOf(resource).length === 0) notes.push(["The input shows no changed attribute."]);
 
   const statesFate = resource.atStake !== null || (isRoutine(resource) && !isDeclared(resource));
   if (action === "replace" && reasons.includes("forget") && !statesFate)

@@ -11,7 +11,7 @@ import type { EffectsView, RichText } from "../../types.js";
 import { resourceSet } from "../outline/collapse.js";
 import { type ChangeGroup, membersOf } from "../outline/outline.js";
 import { dataRisk, impactKey, impactText, sharesImpact } from "../resource/impact.js";
-import { actionLabel, nameList } from "../resource/labels.js";
+import { actionLabel, nameList, unusualOrderOf } from "../resource/labels.js";
 import { mayWeaken } from "../resource/security.js";
 
 /** More resources with one action are only counted, because their rows name them. */
@@ -24,10 +24,12 @@ export function effectsView(
   qualified = false,
 ): EffectsView {
   const members = membersOf(group);
-  const actions = [...groupBy(sets, ([first]) => actionLabel(first, "statement"))].map(([verb, same]) => ({
-    verb,
-    subject: subjectOf(same, qualified),
-  }));
+  const byVerb = groupBy(sets, ([first]) => actionLabel(first, "statement"));
+  const actions: EffectsView["actions"] = [...byVerb].map(([verb, same]) => {
+    // Resources with different orders have their own rows, which state them.
+    const [order, ...others] = new Set(same.map(([first]) => unusualOrderOf(first)));
+    return { verb, ...(others.length === 0 && order && { order }), subject: subjectOf(same, qualified) };
+  });
   if (group.created.length > 0) actions.push({ verb: "creates", subject: createdSubject(group, qualified) });
   return {
     resources: members.map(({ id }) => id),

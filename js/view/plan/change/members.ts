@@ -1,5 +1,6 @@
 // Splits the values of a group into those that all its resources share, and those that differ.
 
+import { isDestroyed } from "../../../model/impact.js";
 import type { PlanCause, Resource } from "../../../model/report.js";
 import { rowsOf } from "../../../model/rows.js";
 import { countBy, emptyList, groupBy, type NonEmpty, sumBy } from "../../../text/collections.js";
@@ -11,7 +12,7 @@ import type { AttributeView, ChangeView, MemberView, RichText, ViewOptions } fro
 import { diffOf } from "../../values/attributes.js";
 import { spanText } from "../../values/display.js";
 import { type Substitution, substitutionOf } from "../../values/fold.js";
-import { totalHidden } from "../../values/hidden.js";
+import { hiddenCount, totalHidden } from "../../values/hidden.js";
 import { unusualFirst } from "../../values/unusual.js";
 import { collapse, resourceSet } from "../outline/collapse.js";
 import { byGroupingKey } from "../outline/grouping-keys.js";
@@ -155,7 +156,7 @@ function riskiestFirst(variants: Iterable<VariantGroup>): VariantGroup[] {
   return [...variants].sort((a, b) => risk(b) - risk(a));
 }
 
-/** Lists the resources of each variant, up to the limits on members and their rows. */
+/** Lists the resources of each variant, up to the limits on members and their rows. A destroyed one keeps its name without its rows. */
 function memberViews(
   variants: Iterable<VariantGroup>,
   shared: readonly AttributeView[],
@@ -165,14 +166,16 @@ function memberViews(
   for (const { resources, attributes, note } of variants) {
     const room = limitOf("members", options) - items.length;
     const rows = sumBy(items, (item) => item.attributes.length);
-    if (room <= 0 || rows >= limitOf("memberRows", options)) break;
+    const fits = rows < limitOf("memberRows", options) || attributes.length === 0;
+    if (room <= 0 || !(fits || resources.some(isDestroyed))) break;
 
+    const cut = rich`(${hiddenCount("overflow", attributes.length).text})`;
+    const shown = fits ? { attributes, note } : { attributes: [], note: joinRich([note, cut]) };
     for (const all of collapse(resources).slice(0, room))
       items.push({
         ...resourceSet(all, options.qualified),
-        ...objectNameOf(all, [...attributes, ...shared]),
-        attributes,
-        note,
+        ...objectNameOf(all, [...shown.attributes, ...shared]),
+        ...shown,
       });
   }
   return items;

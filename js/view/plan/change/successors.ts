@@ -57,13 +57,11 @@ export function identifyingRows(
 /** Folds the rows that only repeat the change of a key, or the `newIds` in a template's references. */
 export function successorDiff(
   old: Resource,
-  successor: Resource | undefined,
+  successor: Resource,
   cause: PlanCause,
   options: ViewOptions,
   newIds: ReadonlyMap<string, string> = new Map(),
 ): DiffView {
-  if (successor === undefined) return { attributes: [], hidden: [] };
-
   const rows = old.successorRows ?? rowsBetweenValues(old, successor);
   if (cause.kind === "key" && withoutLastKey(old.address) === withoutLastKey(successor.address))
     return counterpartDiff(old, successor, options);

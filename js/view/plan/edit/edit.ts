@@ -1,5 +1,6 @@
 // Explains an edit that changes several resources: one heading, a row for each resource, and one set of advice.
 
+import type { AttributeValue } from "../../../generated/types.js";
 import { happensTo } from "../../../model/actions.js";
 import type { PlanCause, Resource } from "../../../model/report.js";
 import { emptyList, type NonEmpty, sumBy, truncate } from "../../../text/collections.js";
@@ -8,6 +9,7 @@ import { firstOf, joined, pluralize } from "../../../text/strings.js";
 import { limitOf } from "../../limits.js";
 import { joinRich } from "../../rich-text.js";
 import type { ChangeView, EditView, RichText } from "../../types.js";
+import { valueRow } from "../../values/attribute.js";
 import type { DiffView } from "../../values/attributes.js";
 import { hiddenCount } from "../../values/hidden.js";
 import { groupValues, type Variant, variantReader } from "../change/members.js";
@@ -25,8 +27,13 @@ import { editedShifts, insertedVariant, shiftViews } from "./insertion.js";
 /** A larger rename lists only the resources that can lose data or whose values differ. */
 const MAX_RENAMED = 6;
 
+/** A larger removed module shows only the IP addresses, grants and data that it loses. */
+const MAX_DETAILED = 20;
+
 /** The resource types that are named for a removed module. */
 const MAX_TYPES = 8;
+
+const IP_ADDRESS = /"(?:\d{1,3}(?:\.\d{1,3}){3}|[\da-f]{1,4}(?::[\da-f]{0,4}){2,7})"/i;
 
 type EditFields = Omit<ChangeView, "title" | "count" | "cascade" | "effects">;
 
@@ -46,9 +53,8 @@ export function editView(
   const folded = rows.length - unfolded.length;
 
   const variantOf = editReader(group, cause, options);
-  const isSummarized =
-    cause.kind === "module-removal" || (cause.kind === "rename" && rows.length > MAX_RENAMED);
-  const listed = isSummarized ? unfolded.filter((each) => isNotable(each, cause, variantOf)) : unfolded;
+  const isSummarized = cause.kind === "rename" && rows.length > MAX_RENAMED;
+  const listed = isSummarized ? unfolded.filter((each) => isNotable(each, variantOf)) : unfolded;
   const values =
     listed.length > 0 ? groupValues(listed as NonEmpty<Resource>, options, variantOf) : undefined;
   const items = values?.members.items ?? [];
@@ -78,16 +84,13 @@ export function editView(
   };
 }
 
-/** Whether a resource keeps its row when its edit is summarized. */
-function isNotable(
-  resource: Resource,
-  cause: PlanCause,
-  variantOf: (resource: Resource) => Variant,
-): boolean {
-  if (mayLoseData(resourceHeading(resource)) || resource.atStake?.caveat === "identifier") return true;
-  if (mayWeaken(resource)) return true;
-  return cause.kind === "rename" && variantOf(resource).attributes.length > 0;
+/** Whether a resource keeps its row in a large rename. */
+function isNotable(resource: Resource, variantOf: (resource: Resource) => Variant): boolean {
+  return isAtRisk(resource) || variantOf(resource).attributes.length > 0;
 }
+
+const isAtRisk = (resource: Resource): boolean =>
+  mayLoseData(resourceHeading(resource)) || resource.atStake?.caveat === "identifier" || mayWeaken(resource);
 
 function editSummary(cause: PlanCause, group: ChangeGroup, options: ChangeOptions): EditView {
   // The heading names a renamed construct, and so lacks its new logical ID.
@@ -167,11 +170,14 @@ export function editReader(
     const element = inserted.get(resource.id);
     if (element !== undefined) return insertedVariant(element, options);
 
-    if (successors.has(resource.id)) {
-      const successor = successors.get(resource.id);
+    const successor = successors.get(resource.id);
+    if (successor !== undefined) {
       const changed = successorDiff(resource, successor, cause, options, newIds);
-      return destroyedVariant(resource, changed, cause, options);
+      return succeededVariant(resource, changed, cause, options);
     }
+
+    const isBrief = cause.kind === "module-removal" && group.roots.length > MAX_DETAILED && !options.verbose;
+    if (isBrief) return withImpact(briefVariant(resource, options), resource, options);
 
     return withImpact(read(resource), resource, options);
   };
@@ -189,8 +195,23 @@ function withImpact(variant: Variant, resource: Resource, options: ChangeOptions
   };
 }
 
-/** The address identifies a renamed object. */
-function destroyedVariant(
+/** The IP addresses of a destroyed resource, or all values of a grant. */
+function briefVariant(resource: Resource, options: ChangeOptions): Variant {
+  const isAddress = ({ value }: AttributeValue) => IP_ADDRESS.test(value.text ?? "");
+  const isGrant = resource.securityChanges.length > 0;
+  const shown = resource.values.filter((each) => each.origin === "set" && (isGrant || isAddress(each)));
+
+  const omitted = resource.values.length - shown.length;
+  return {
+    attributes: shown.map((each) => valueRow(each, false, options)),
+    hidden: omitted > 0 ? [hiddenCount("destroyed", omitted)] : [],
+    note: [],
+    key: "",
+  };
+}
+
+/** A destroyed resource, compared with the one that continues it. The address identifies a renamed object. */
+function succeededVariant(
   resource: Resource,
   { attributes: changed, hidden: folded }: DiffView,
   cause: PlanCause,

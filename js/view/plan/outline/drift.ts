@@ -1,8 +1,10 @@
-// Selects the drift that a report lists. Drift that causes a change is shown with that change, and the rest is counted.
+// Selects the drift that a report lists. Drift that causes a change is shown with that change, and drift that a change overwrites is listed.
+// Of the rest, only security settings are.
 
 import type { Finding, Tool } from "../../../generated/types.js";
-import { hasAction, isPast } from "../../../model/actions.js";
+import { hasAction, isPast, modifiesObject } from "../../../model/actions.js";
 import type { PlainPlan, Resource } from "../../../model/report.js";
+import { covers, rowsOf } from "../../../model/rows.js";
 import { addressKey } from "../../../model/stacks.js";
 import { truncate } from "../../../text/collections.js";
 import { limitOf } from "../../limits.js";
@@ -39,12 +41,23 @@ export function selectDrift({ drift, resources }: StackContents, options: Change
   const others = drifted.filter((each) => !isCause(each) && !isRoutine(each));
 
   const remaining = others.filter((each) => !changing.has(addressKey(each)) || mayWeaken(each));
-  const listed = new Set(listedDrift({ drift: remaining, resources }, options.tool));
+  const overwritten = others.filter((each) => isOverwritten(each, changing.get(addressKey(each))));
+  const listed = new Set([...listedDrift({ drift: remaining, resources }, options.tool), ...overwritten]);
   return {
     listed: [...listed],
     counted: others.filter((each) => !listed.has(each)),
     causing: drifted.filter(isCause),
   };
+}
+
+/** Whether the planned change sets an attribute that has drifted. */
+function isOverwritten(drift: Resource, change: Resource | undefined): boolean {
+  if (change === undefined || !modifiesObject(change)) return false;
+
+  const pathsOf = (resource: Resource) =>
+    rowsOf(resource).flatMap((row) => (row.computed || isEmptyValue(row) ? [] : (row.within ?? row.path)));
+  const planned = pathsOf(change);
+  return pathsOf(drift).some((path) => planned.some((other) => covers(path, other) || covers(other, path)));
 }
 
 /** Drift in security settings, worst first. If drift is what the input is about, the rest follows. */
@@ -57,7 +70,8 @@ export function listedDrift({ drift, resources }: StackContents, tool: Tool | un
     .sort((a, b) => securityRank([b]) - securityRank([a]));
 }
 
-const isEmptyValue = ({ cause }: Finding): boolean => cause === "empty" || cause === "null-missing";
+const isEmptyValue = ({ cause }: Pick<Finding, "cause">): boolean =>
+  cause === "empty" || cause === "null-missing";
 
 /** A refresh routinely turns null into an empty value. That is how state records an object, and no drift. */
 const isOnlyEmptied = (resource: Resource): boolean =>

@@ -4,8 +4,6 @@ import type { ViewOptions } from "../../types.js";
 import type { AdviceOptions } from "../change/advice.js";
 
 export interface ChangeOptions extends ViewOptions, AdviceOptions {
-  /** The tool of the resource's stack. */
-  tool?: Tool | undefined;
   /** The tables of the stack's `cdk diff` text. */
   accessTables?: readonly string[] | undefined;
   /** Whether names include their stack. */

@@ -212,9 +212,9 @@ type Category = keyof Outline | "covered";
 function categorize(
   resources: readonly Resource[],
   edits: readonly ChangeGroup[],
-  { causes, find, hasOwnCause, causesOf, successorOf, followersOf }: PlanIndex,
+  { causes, find, hasOwnCause, causesOf, successorOf, followersOf, lookup }: PlanIndex,
 ): Map<Category, Resource[]> {
-  const separated = new Set(causes.flatMap((cause) => withOwnGroup(cause, find(cause.affects))));
+  const separated = new Set(causes.flatMap((cause) => withOwnGroup(cause, find(cause.affects), lookup)));
   const inEdit = new Set(edits.flatMap(({ roots, created }) => [...roots, ...created]));
   const affected = new Set(causes.flatMap(({ affects }) => affects));
   const destroying = new Set(causes.filter(({ affects }) => find(affects).some(isNotableLoss)));
@@ -262,8 +262,8 @@ function similarGroups(resources: readonly Resource[], index: PlanIndex): Change
     .map((roots) => buildGroup(roots, index));
 }
 
-function withOwnGroup(cause: PlanCause, dependents: readonly Resource[]): Resource[] {
-  const diffOf = dependentReader(cause, {});
+function withOwnGroup(cause: PlanCause, dependents: readonly Resource[], lookup: Lookup): Resource[] {
+  const diffOf = dependentReader(cause, lookup, {});
   const edited =
     dependents.length > MAX_EDITED_DEPENDENTS ? dependents.filter((each) => hasOwnEdits(diffOf(each))) : [];
   return [...(edited.length > MAX_EDITED_DEPENDENTS ? edited : []), ...dependents.filter(mayWeaken)];
@@ -344,8 +344,18 @@ function splitByValues(
   }
 
   const areAssets = roots.every((root) => areNewAssets(variantOf(root).attributes));
-  if (seen.size === 1 || areAssets || areLongCreations(roots, variantOf)) return [roots];
+  const isOneEdit = seen.size === 1 || haveOneEdit(roots, variantOf);
+  if (isOneEdit || areAssets || areLongCreations(roots, variantOf)) return [roots];
   return [...groupBy(roots, (root) => variantOf(root).key).values()];
+}
+
+/** Whether instances of one resource differ only in old values that they give up, such as their IP addresses. */
+function haveOneEdit(roots: NonEmpty<Resource>, variantOf: (resource: Resource) => Variant): boolean {
+  if (happensTo(roots[0]).action !== "replace" || collapse(roots).length > 1) return false;
+
+  const editOf = (root: Resource) =>
+    JSON.stringify(variantOf(root).attributes.filter((row) => row.forcesReplacement || !row.becomesUnknown));
+  return new Set(roots.map(editOf)).size === 1;
 }
 
 /** Whether resources of several types have nothing in common but the names of their changed attributes. */

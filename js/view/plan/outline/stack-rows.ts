@@ -2,6 +2,7 @@
 
 import { happensTo, hasAction, isAvoidable } from "../../../model/actions.js";
 import { isLost } from "../../../model/impact.js";
+import { onlyFollowsLatest } from "../../../model/latest-values.js";
 import type { PlainPlan, Resource } from "../../../model/report.js";
 import { truncate } from "../../../text/collections.js";
 import { limitOf } from "../../limits.js";
@@ -32,8 +33,9 @@ export function sectionRows(
   const documents = outline.unchanged.filter(isDeferredDocument);
   const shownDocuments = options.verbose ? documents : notableReads(outline, resources);
 
-  // A note names the standing changes.
-  const updates = options.verbose ? [...outline.updates, ...outline.standing] : outline.updates;
+  // A note names the standing changes, but not the user's edits to the same resources.
+  const isShown = (group: ChangeGroup) => options.verbose || !membersOf(group).every(onlyFollowsLatest);
+  const updates = [...outline.updates, ...outline.standing.filter(isShown)];
 
   const isComponentGroup = (group: ChangeGroup) => !options.verbose && membersOf(group).every(isOnlyNamed);
   const components = outline.others.filter(isComponentGroup).flatMap(membersOf);

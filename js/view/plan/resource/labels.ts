@@ -12,7 +12,7 @@ import {
 } from "../../../model/actions.js";
 import { isNotableLoss } from "../../../model/impact.js";
 import type { Resource } from "../../../model/report.js";
-import { shortAddress } from "../../../text/names.js";
+import { shortAddress, tableName } from "../../../text/names.js";
 import { code, enumerate } from "../../rich-text.js";
 import type { AttributeView, ResourceHeading, RichText } from "../../types.js";
 import { spanText } from "../../values/display.js";
@@ -56,6 +56,7 @@ export const nameList = (resources: readonly Resource[], qualified = true): Rich
 
 export function resourceHeading(resource: Resource, qualified = false): ResourceHeading {
   const { address, constructName, type } = resource;
+  const unusualOrder = unusualOrderOf(resource);
   return {
     id: resource.id,
     name: displayName(resource, qualified),
@@ -65,6 +66,7 @@ export function resourceHeading(resource: Resource, qualified = false): Resource
     action: happensTo(resource).action,
     symbol: symbolOf(resource),
     ...labelsOf(resource),
+    ...(unusualOrder && { unusualOrder }),
     destructive: isNotableLoss(resource),
     dataLoss: dataLossOf(resource),
   };
@@ -135,6 +137,18 @@ function symbolOf(resource: Resource): string {
   if (action !== "replace") return termsOf(resource).symbol;
   if (reasons.includes("forget")) return "./+";
   return order === "create-first" ? "+/-" : "-/+";
+}
+
+const isOfPulumi = ({ address }: Resource): boolean => tableName(address) !== undefined;
+
+/** The order of a replacement, unless it is unknown or the tool's usual one. */
+export function unusualOrderOf(resource: Resource): string | undefined {
+  const { action, order } = happensTo(resource);
+  if (action !== "replace") return undefined;
+
+  const usuallyCreatesFirst = isOfPulumi(resource) || isInTemplate(resource);
+  if (usuallyCreatesFirst) return order === "delete-first" ? "deletes first" : undefined;
+  return order === "create-first" ? "creates first" : undefined;
 }
 
 /** For example "replace" or "may update". As a `statement`, a definite action is "replaces". */

@@ -3,7 +3,7 @@
 import { realAddresses, redacted } from "../../../bridge/source.js";
 import { happensTo } from "../../../model/actions.js";
 import type { GateOptions, GateResult, GateWarning } from "../../../model/gate.js";
-import type { PlainPlan, PlainReport, PlanCause, Resource } from "../../../model/report.js";
+import type { PlainPlan, PlainReport, Resource } from "../../../model/report.js";
 import { isPlan } from "../../../model/resources.js";
 import {
   emptyList,
@@ -17,13 +17,13 @@ import { shellWord } from "../../../text/literals.js";
 import { capitalize, HIDDEN, pluralize } from "../../../text/strings.js";
 import { actionCaption, setName } from "../../captions.js";
 import { limitOf } from "../../limits.js";
-import { fromMarkup, joinRich, MAX_NAMED, plainText, rich } from "../../rich-text.js";
+import { code, fromMarkup, joinRich, MAX_NAMED, plainText, rich } from "../../rich-text.js";
 import { isCommandLine, isComment } from "../../surface.js";
 import type { GateView, RichText, ViewOptions } from "../../types.js";
 import { becauseText } from "../change/because.js";
 import { editHeading } from "../edit/edit-text.js";
 import { collapse, resourceSet } from "../outline/collapse.js";
-import { mayLoseData, resourceHeading } from "../resource/labels.js";
+import { displayName, mayLoseData, resourceHeading } from "../resource/labels.js";
 
 export interface GateOutcome extends Partial<GateResult> {
   result: GateResult["result"];
@@ -50,7 +50,7 @@ export function gateView(outcome: GateOutcome, options: ViewOptions): GateView {
       failed: stacksOf(resources),
       excepted: stacksOf([...exempted, ...approved.map(({ resource }) => resource)]),
     },
-    causes: plan ? causeLines(resources, plan.causes, limit) : emptyList(),
+    causes: plan ? causeLines(resources, plan, limit) : emptyList(),
     notes: [...(hasFlags ? [] : obstacleNotes(outcome)), ...notesOf(outcome, limit)],
     allowEntries: plan && isApprovable ? allowEntries(resources, plan, entryLimit) : emptyList(),
     approved: truncate(approved, limit, ({ resource, approval: { reason, until } }) => ({
@@ -121,9 +121,10 @@ function notesOf({ reasons = [], exempted = [], warnings = [] }: GateOutcome, li
  */
 function causeLines(
   failing: readonly Resource[],
-  causes: readonly PlanCause[],
+  { causes, resources }: PlainPlan,
   limit: number,
 ): Truncated<RichText> {
+  const all = new Map(failing.length > 0 ? resources.map((each) => [each.id, each]) : []);
   const byId = new Map(failing.map((each) => [each.id, each]));
   const linked = (["forces", "affects"] as const).flatMap((link) =>
     causes.flatMap((cause) => cause[link].flatMap((id) => (byId.has(id) ? { id, cause } : []))),
@@ -133,9 +134,9 @@ function causeLines(
   const described = failing.map((resource) => {
     const cause = causesOf.get(resource.id)?.[0].cause;
     const edit = cause ? editHeading(cause) : [];
-    const rootId = cause?.forces[0];
-    const root = rootId === undefined ? resource : (byId.get(rootId) ?? resource);
-    const text = edit.length > 0 ? edit : becauseText(root);
+    const root = all.get(cause?.forces[0] ?? resource.id) ?? resource;
+    const reason = byId.has(root.id) ? becauseText(root) : rich`Because of ${code(displayName(root))}`;
+    const text = edit.length > 0 ? edit : reason;
     return { resource, text, key: `${edit.length > 0 ? "" : root.type}\n${plainText(text)}` };
   });
 

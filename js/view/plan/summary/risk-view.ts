@@ -84,7 +84,7 @@ function headlineOf(risk: Risk, risks: Risks): RichText {
     const data = first.atStake?.caveat === "assumed" ? "its data, if any," : "its data";
     return resources.length === 1
       ? rich`${name} ${fateOf(first)}, and ${data} is not copied`
-      : rich`Data is not copied in ${resources.length} replacements${typesText(resources)}`;
+      : rich`Data is not copied from ${resources.length} resources${typesText(resources)}`;
   }
   const label = DATA_LABELS[risk] ?? "";
   return resources.length === 1

@@ -103,6 +103,13 @@ function incompleteAlert(report: PlainPlan): PlanAlert {
   if (diagnostics.some(({ code }) => code === "plan-incomplete"))
     return planAlert("failed", "danger", rich`${plan} failed or is truncated. ${warning}`);
 
+  const errors = diagnostics.filter(({ document, severity }) => document === "plan" && severity === "error");
+  if (errors.some(({ code }) => code === "apply-failed")) {
+    const isWhole = errors.every(({ code }) => code === "apply-failed");
+    const failure = ["The apply failed. Some of these changes may already have been made."];
+    return planAlert("failed", "danger", joinRich([failure, isWhole ? [] : rich`${plan} is partial. ${warning}`]));
+  }
+
   if (diagnostics.some(({ code }) => code === "plan-unconfirmed"))
     return planAlert(
       "incomplete",
@@ -110,9 +117,7 @@ function incompleteAlert(report: PlainPlan): PlanAlert {
       rich`The input does not show that the preview finished. ${warning}`,
     );
 
-  const hasReadError = diagnostics.some(
-    ({ document, severity, code }) => document === "plan" && severity === "error" && code !== "plan-fragment",
-  );
+  const hasReadError = errors.some(({ code }) => code !== "plan-fragment");
   return hasReadError
     ? planAlert("incomplete", "danger", rich`${plan} could not be read in full. ${warning}`)
     : planAlert("incomplete", "warning", rich`${plan} is partial. ${warning}`);
@@ -176,7 +181,7 @@ export const DATA_ALERTS: Partial<Record<RiskKind, DataAlert>> = {
   "not-copied": {
     kind: "not-copied",
     level: "danger",
-    describe: ({ length }) => rich`Data is not copied in ${pluralize(length, "replacement")}.`,
+    describe: ({ length }) => rich`Data is not copied from ${pluralize(length, "resource")}.`,
   },
   "possible-data-loss": {
     kind: "possible-data-loss",
@@ -253,7 +258,9 @@ export function unknownTypesText(resources: readonly Resource[]): RichText {
 
   const names = enumerate(types, (type) => (type === "" ? ["this resource"] : code(type)));
   return joinRich([
-    types.length === 0 ? [] : rich`It is unknown whether ${names} ${types.length === 1 ? "is" : "are"} stateful.`,
+    types.length === 0
+      ? []
+      : rich`It is unknown whether ${names} ${types.length === 1 ? "is" : "are"} stateful.`,
     updates.length === 0 ? [] : rich`The effect of updating ${nameList(updates)} is not known.`,
   ]);
 }

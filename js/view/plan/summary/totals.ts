@@ -1,6 +1,7 @@
 // Counts the actions of a plan or stack, and states them in one line.
 
 import { happensTo, hasAction, isDeclared, isPast, isRevision, isRoutine } from "../../../model/actions.js";
+import { onlyFollowsLatest } from "../../../model/latest-values.js";
 import type { PlainPlan, Resource } from "../../../model/report.js";
 import { isEditedRead } from "../../../model/rows.js";
 import { groupBy, sumBy } from "../../../text/collections.js";
@@ -48,7 +49,7 @@ export const arePast = (resources: readonly Resource[]): boolean =>
 
 /** The totals of a headline. They count a template's revision once, and leave out what any deployment may change unless that is all. */
 export function headlineTotals(resources: readonly Resource[]): ActionTotal[] {
-  const edited = resources.filter(({ followsLatestValue }) => !followsLatestValue);
+  const edited = resources.filter((resource) => !onlyFollowsLatest(resource));
   const counted = edited.some(hasAction) ? edited : resources;
 
   const isTemplateRevision = (resource: Resource) => isDeclared(resource) && isRevision(resource);

@@ -326,7 +326,13 @@ impl ThreeWay {
         if documents.lifecycle().is_some() {
             return local;
         }
-        let Counts { unchanged, spelling, .. } = local;
+        // Old and New agree on these, so the local comparison has counted them as unchanged.
+        let only_drifted = self.fields.iter().filter(|field| {
+            let JoinedDifference { values, found: [local, _], .. } = &field.difference;
+            local.is_none() && values.old.is_some() && values.new.is_some()
+        });
+        let unchanged = local.unchanged.saturating_sub(only_drifted.count() as u32);
+        let spelling = local.spelling;
         Counts { unmanaged: self.unmanaged, unchanged, spelling, ..self.class_counts() }
     }
 

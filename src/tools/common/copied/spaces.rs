@@ -3,15 +3,40 @@
 use crate::tools::common::decode::is_misdecoded;
 use crate::tools::common::edit::{TextEdit, lines};
 use json_diff::json;
+use std::ops::Range;
 
 pub fn edits(text: &str) -> Vec<TextEdit> {
-    let (mut edits, mut is_json) = (Vec::new(), false);
-    if find_space(text).is_some() {
-        for (start, line) in lines(text).filter(|(_, line)| has_substitutes(line)) {
+    let mut edits = Vec::new();
+    if find_space(text).is_none() {
+        return edits;
+    }
+
+    let is_plan = is_terraform_text(text);
+    let (mut is_json, mut is_heredoc) = (false, false);
+    for (start, line) in lines(text) {
+        is_heredoc &= !line.trim_start().starts_with("EOT");
+        if has_substitutes(line) {
             edit_line(line, start, &mut is_json, &mut edits);
+        } else if is_plan && !is_heredoc && !is_misdecoded(line) {
+            edit_line_outside_strings(line, start, &mut edits);
         }
+        is_heredoc |= line.contains("<<-EOT");
     }
     edits
+}
+
+/// In Terraform's text, a value with spaces is quoted or in a heredoc, so any other space is layout.
+fn is_terraform_text(text: &str) -> bool {
+    let has_notation = |line: &str| {
+        let words: Vec<&str> = line.split_whitespace().collect();
+        matches!(words[..], ["~" | "+" | "-" | "-/+" | "+/-", "resource", _, _, "{"] | [.., "#", "forces", "replacement"])
+    };
+    text.lines().any(has_notation)
+}
+
+fn edit_line_outside_strings(line: &str, offset: usize, edits: &mut Vec<TextEdit>) {
+    let unquoted = substitutes_in(line).into_iter().filter(|each| !each.is_quoted);
+    edits.extend(unquoted.map(|each| each.edit(offset)));
 }
 
 fn replacement(character: char) -> Option<&'static str> {
@@ -54,21 +79,43 @@ fn has_substitutes(line: &str) -> bool {
 
 /// Plan text escapes these spaces in quoted strings, so they are substitutes there too. JSON does not, so its strings are kept.
 fn edit_line(line: &str, offset: usize, is_json: &mut bool, edits: &mut Vec<TextEdit>) {
-    let (mut is_quoted, mut is_escaped, mut has_key) = (false, false, false);
-    let mut found = Vec::new();
-    for (index, character) in line.char_indices() {
-        if character == '"' && !is_escaped {
-            is_quoted = !is_quoted;
-            has_key |= !is_quoted && line[index + 1..].trim_start().starts_with(':');
-        } else if let Some(space) = replacement(character) {
-            found.push((is_quoted, (offset + index..offset + index + character.len_utf8(), space)));
-        } else if matches!(character, '=' | '~') && !is_quoted {
-            *is_json = false;
-        }
-        is_escaped = character == '\\' && !is_escaped;
+    let mut has_key = false;
+    for (index, character, is_quoted) in characters(line) {
+        has_key |= character == '"' && !is_quoted && line[index + 1..].trim_start().starts_with(':');
+        *is_json &= is_quoted || !matches!(character, '=' | '~');
     }
     *is_json |= has_key;
-    let edits_strings = !*is_json && found.iter().any(|(is_quoted, _)| !is_quoted);
-    edits
-        .extend(found.into_iter().filter(|(is_quoted, _)| edits_strings || !is_quoted).map(|(_, edit)| edit));
+
+    let found = substitutes_in(line);
+    let edits_strings = !*is_json && found.iter().any(|each| !each.is_quoted);
+    edits.extend(found.into_iter().filter(|each| edits_strings || !each.is_quoted).map(|each| each.edit(offset)));
+}
+
+struct Substitute {
+    range: Range<usize>,
+    space: &'static str,
+    is_quoted: bool,
+}
+
+impl Substitute {
+    fn edit(self, offset: usize) -> TextEdit {
+        (offset + self.range.start..offset + self.range.end, self.space)
+    }
+}
+
+fn substitutes_in(line: &str) -> Vec<Substitute> {
+    let substitute = |(index, character, is_quoted): (usize, char, bool)| {
+        Some(Substitute { range: index..index + character.len_utf8(), space: replacement(character)?, is_quoted })
+    };
+    characters(line).filter_map(substitute).collect()
+}
+
+/// Each character with its offset, and whether a string is open after it.
+fn characters(line: &str) -> impl Iterator<Item = (usize, char, bool)> {
+    let (mut is_quoted, mut is_escaped) = (false, false);
+    line.char_indices().map(move |(index, character)| {
+        is_quoted ^= character == '"' && !is_escaped;
+        is_escaped = character == '\\' && !is_escaped;
+        (index, character, is_quoted)
+    })
 }

@@ -20,6 +20,9 @@ pub fn edits(text: &str) -> Vec<TextEdit> {
     if content(text).starts_with(['{', '[']) && !has_several() {
         return Vec::new();
     }
+    if may_be_word_wrapped(text, width, &is_full) {
+        return Vec::new();
+    }
 
     let mut edits = Vec::new();
     let mut lines = lines(text).peekable();
@@ -46,6 +49,32 @@ pub fn edits(text: &str) -> Vec<TextEdit> {
         }
     }
     edits
+}
+
+/// Mail programs and editors break a line at a space, and drop it. Joining such lines would silently change a value.
+fn may_be_word_wrapped(text: &str, width: usize, is_full: &dyn Fn(&str) -> bool) -> bool {
+    let mut full_breaks = 0;
+    let mut breaks_word_in_string = false;
+    for ((_, line), (_, next)) in lines(text).zip(lines(text).skip(1)) {
+        if starts_line(next) || !is_indented(line) {
+            continue;
+        }
+
+        let next_word = content(next).split(' ').next().unwrap_or_default();
+        let is_broken = continues(line, next, &LineNesting::new(line));
+        if is_broken && is_full(line) {
+            full_breaks += 1;
+            breaks_word_in_string = LineNesting::new(line).is_quoted;
+        } else if is_broken && content(line).chars().count() + 1 + next_word.chars().count() > width {
+            // A terminal that trims a space at the break leaves a line that is one short.
+            if content(line).chars().count() + 1 < width {
+                return true;
+            }
+        }
+    }
+
+    // The longest line is full by definition, so it takes a second one or a usual width to show a terminal.
+    full_breaks == 1 && breaks_word_in_string && !width.is_multiple_of(10) && lines(text).filter(|(_, line)| is_full(line)).count() == 1
 }
 
 /// Whether `next` is part of the wrapped line that begins with `first`.
@@ -88,7 +117,7 @@ fn content(line: &str) -> &str {
 }
 
 fn is_indented(line: &str) -> bool {
-    ["  ", "-/+ ", "+/- ", "./+ ", "+/. ", " ./+ ", " +/. ", " . resource "]
+    ["  ", "-/+ ", "+/- ", "./+ ", "+/. ", " ./+ ", " +/. ", " . resource ", " # "]
         .iter()
         .any(|start| line.starts_with(start))
         || starts_with_marker(line)

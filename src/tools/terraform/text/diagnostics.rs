@@ -8,9 +8,10 @@ use json_diff::diagnostic::{Code, Problem, Span};
 const MAX_DETAIL_LINES: usize = 30;
 
 pub fn report_error(runs: &mut RunTracker, summary: &str, notes: Vec<String>, span: Span) {
+    let subject = if runs.run.is_applying() { "apply" } else { "run" };
     runs.fail(Problem {
         notes,
-        ..Problem::new(Code::PlanIncomplete, format!("the run failed: {summary}"), span)
+        ..Problem::new(Code::PlanIncomplete, format!("the {subject} failed: {summary}"), span)
     });
 }
 

@@ -26,13 +26,14 @@ pub enum Landmark<'t> {
 }
 
 /// The beginnings of sentences, without a leading product name.
-const SENTENCES: [(&str, Landmark); 25] = [
+const SENTENCES: [(&str, Landmark); 26] = [
     ("Initializing the backend", Landmark::Stage(RunStage::Init)),
     ("Initializing provider plugins", Landmark::Stage(RunStage::Init)),
     ("Acquiring state lock", Landmark::Stage(RunStage::Init)),
     ("Running plan in ", Landmark::Stage(RunStage::Refresh)),
     ("Refreshing Terraform state", Landmark::Stage(RunStage::Refresh)),
     ("Note: Objects have changed outside", Landmark::Stage(RunStage::Drift)),
+    ("Unless you have made equivalent changes", Landmark::Stage(RunStage::AfterDrift)),
     ("used the selected providers", Landmark::Stage(RunStage::Legend)),
     ("An execution plan has been generated", Landmark::Stage(RunStage::Legend)),
     ("will perform the following actions", Landmark::Stage(RunStage::Actions)),

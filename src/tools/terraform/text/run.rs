@@ -19,6 +19,8 @@ pub enum RunStage {
     Init,
     Refresh,
     Drift,
+    /// The sentence that ends the drift.
+    AfterDrift,
     Legend,
     Actions,
     Done,
@@ -105,6 +107,11 @@ pub struct PlanRun {
 impl PlanRun {
     pub fn mark_damaged(&mut self, reason: &'static str, span: Span) {
         self.damage.get_or_insert((reason, span));
+    }
+
+    /// Whether a step has started after a whole plan.
+    pub fn is_applying(&self) -> bool {
+        self.summary.is_some() && (self.started != PlanTotals::default() || self.ended != PlanTotals::default())
     }
 
     /// Why changes may be missing.
@@ -267,7 +274,11 @@ impl<'p> RunTracker<'p> {
         }
     }
 
-    pub fn fail(&mut self, problem: Problem) {
+    /// Records an error. After the first step of an apply, it says nothing about the plan.
+    pub fn fail(&mut self, mut problem: Problem) {
+        if self.run.is_applying() {
+            problem.code = Code::ApplyFailed;
+        }
         self.run.has_failed = true;
         self.report(problem);
     }

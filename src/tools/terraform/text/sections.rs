@@ -10,8 +10,8 @@ use super::run::{RunStage, RunTracker};
 use super::values::SideWriter;
 use super::warning::WarningState;
 use super::{change, flat, wrappers};
-use crate::model::OldObject;
 use crate::model::address::type_in;
+use crate::model::{OldObject, Section};
 use crate::schema::Action;
 use crate::tools::common::failure::is_detailed_exit_code;
 use crate::tools::common::log::LogLine;
@@ -235,7 +235,14 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
                 _ => break,
             }
         }
-        self.resource(header, None, span);
+
+        if header.action == Some(Action::Read) {
+            // People paste this comment to explain the rows of another resource, so those start their own.
+            let read = change::from_header(self.runs.plan, &header, Action::Read);
+            self.runs.add(read, span);
+        } else {
+            self.resource(header, None, span);
+        }
         self.runs.run.mark_damaged("a resource has no `resource` line", span);
     }
 
@@ -274,6 +281,7 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
             body.damage = Some(span);
         }
 
+        let may_be_drift = header.address.is_empty() && self.runs.run.stage == RunStage::Drift;
         let address = if header.address.is_empty() { opening.map(|opening| opening.address()) } else { None };
         let header = ResourceHeader {
             address: address.as_deref().unwrap_or(header.address),
@@ -289,6 +297,10 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
             if opening.forgets && header.action == symbol {
                 change.old_object = OldObject::Survives;
             }
+        }
+
+        if may_be_drift && change.stated_action() == Some(Action::Update) {
+            change.section = Section::Drift;
         }
 
         self.runs.add(change, span);

@@ -4,6 +4,7 @@
 mod literals;
 mod markup;
 mod notation;
+mod word_wrap;
 
 use super::landmark::{Landmark, is_fence, line_prefix};
 use super::wrappers::split_joined;
@@ -53,6 +54,7 @@ pub fn claim_originals(originals: &[LogStream], repaired: &[LogStream]) {
 /// Restores Terraform's notation in pasted lines: removes prefixes, escapes and markup, and splits joined
 /// lines. Heredocs keep their markup.
 fn repair_lines(lines: &[LogLine]) -> Vec<LogLine<'static>> {
+    let lines = &word_wrap::rejoin(lines.iter().map(copy_of).collect());
     let unquoted: Vec<&str> =
         lines.iter().map(|line| without_stamp(markup::without_blockquote(&line.text))).collect();
     let escaping = Escaping::detect(&unquoted);
@@ -91,6 +93,12 @@ fn repair_lines(lines: &[LogLine]) -> Vec<LogLine<'static>> {
 
     notation::restore_across_lines(&mut repaired);
     repaired
+}
+
+fn copy_of(line: &LogLine) -> LogLine<'static> {
+    let mut copy = LogLine::new(line.text.to_string().into(), line.span().start);
+    copy.carriage_returns = line.carriage_returns;
+    copy
 }
 
 fn without_stamp(line: &str) -> &str {
