@@ -8,6 +8,7 @@ import type { Templates, Wording } from "./template.js";
 const DOUBTS: Record<MoveDoubt, string> = {
   ambiguous: "The plan does not show which object belongs at which address: check each pair.",
   "siblings-differ": "Other resources of the two modules differ, so these may be different objects.",
+  "similar-name": "Only their names are alike, so they may be different objects.",
   "values-differ": "Some values differ, so they may be different objects.",
   generated: "Only their settings are equal, so the new resource may be meant to get a new value.",
   rotation: "If this is a rotation, do not move it: the old value would stay in use.",

@@ -33,6 +33,7 @@ const REASONS: Record<OmissionReason, string> = {
   "masked-values": "the values are masked or damaged",
   ambiguous: "the match is ambiguous",
   "siblings-differ": "other resources of the two modules differ, so these may be different objects",
+  "similar-name": "only their names are alike, so they may be different objects",
   "values-differ": "some values differ, so they may be different objects",
   generated: "only the settings of a generated value are equal",
   rotation: "the move may cancel a rotation",

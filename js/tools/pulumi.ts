@@ -121,10 +121,20 @@ function urnAlias(from: string, to: string): Snippet[] {
 /** Uses the old name if nothing else changed, and otherwise the old URN. */
 function alias(_: AdviceTarget, moves: readonly AddressMove[]): Snippet[] {
   const { from = "", to = "" } = moves[0] ?? {};
-  const [before, after] = [from, to].map((urn) => /^(.*?::.*?::.*?)::(.*)$/s.exec(urn));
-  if (!before || before[1] !== after?.[1]) return urnAlias(from, to);
+  if (!from.startsWith("urn:")) return tableAlias(from, to);
 
-  const name = before[2] ?? "";
+  const [before, after] = [from, to].map((urn) => /^(.*?::.*?::.*?)::(.*)$/s.exec(urn));
+  return before && before[1] === after?.[1] ? nameAlias(before[2] ?? "") : urnAlias(from, to);
+}
+
+/** A table has only types and names. If the name stays, the parent changed, which an alias cannot name without its URN. */
+function tableAlias(from: string, to: string): Snippet[] {
+  const [before, after] = [from, to].map((address) => /^(.*?)::(.*?)(?: \(\d+\))?$/s.exec(address));
+  const isRenamed = before && after && before[1] === after[1] && before[2] !== after[2];
+  return isRenamed ? nameAlias(before[2] ?? "") : [];
+}
+
+function nameAlias(name: string): Snippet[] {
   return option(
     "aliases",
     `[{ name: ${TYPESCRIPT.text(name)} }]`,

@@ -3,7 +3,7 @@
 use super::catalog::ResourceType;
 use super::facts::{GUARDS, Guard};
 use super::spelling::{is_same_name, name_hash};
-use crate::model::{OmittedMembers, ResourceChange, is_marker};
+use crate::model::{Listing, OmittedMembers, ResourceChange, is_marker};
 use crate::plan::ResourceValues;
 use crate::providers::quirks::TOOLS;
 use crate::syntax::cursor::Cursor;
@@ -23,6 +23,10 @@ pub enum Setting {
     /// An unevaluated part of a template, such as `${Days}`. Equal expressions have equal values.
     Expression(String),
     Unknown,
+    /// A table lists it, or the attribute around it, as changed. It prints no values.
+    Listed,
+    /// The list of changed keys is missing or cut, so nothing shows whether it changes.
+    Unlisted,
     /// Text does not print it, so it is unchanged, and may be anything or absent.
     Hidden,
 }
@@ -30,6 +34,11 @@ pub enum Setting {
 impl Setting {
     pub fn visible(&self) -> Option<&str> {
         if let Setting::Visible(text) = self { Some(text) } else { None }
+    }
+
+    /// Whether it may differ from an equal setting on the other side.
+    pub fn is_open(&self) -> bool {
+        matches!(self, Setting::Unknown | Setting::Listed | Setting::Unlisted)
     }
 }
 
@@ -147,6 +156,11 @@ impl<'p> ResourceSettings<'p> {
         new.is_some() && old != new
     }
 
+    /// What a table row says about a top-level attribute.
+    pub fn listing(&self, attribute: &str) -> Option<Listing> {
+        self.values.as_ref()?.documents.old_side().listing(&|key| is_same_name(key, attribute))
+    }
+
     /// A setting that only one side has is added or removed. One that neither has may be hidden.
     fn read(&self, name: &str, side: Side) -> Vec<Setting> {
         let printed = self.printed(name, side);
@@ -164,6 +178,11 @@ impl<'p> ResourceSettings<'p> {
         let name = self.resource_type.path_of(name);
         let document: &Document =
             if side == Side::Old { &values.documents.old } else { &values.documents.new };
+        match self.listing(name.split('.').next().unwrap_or(name)) {
+            Some(Listing::Listed(_)) => return vec![Setting::Listed],
+            Some(Listing::Unlisted) => return vec![Setting::Unlisted],
+            None => {}
+        }
         if self.is_withheld(name) || document.kind(document.root()) != NodeKind::Map {
             return vec![Setting::Unknown];
         }

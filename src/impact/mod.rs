@@ -18,21 +18,25 @@ mod spelling;
 mod stated_type;
 mod update;
 
-use crate::model::{OldObject, ResourceChange, Section, Truth};
+use crate::model::{Listing, OldObject, ResourceChange, Section, Truth};
+use crate::plan::UPLOAD_SOURCES;
 use crate::plan::{ChangeId, ReviewedPlan};
+use crate::providers::routine::RoutineType;
 use crate::schema::{
     Action, Certainty, CounterpartRelation, DataLoss, Destruction, Ending, Event, HoldsData, Impact,
     OldObjectFate, Stake, StakeCaveat,
 };
 use attributes::{ResourceSettings, Setting};
 use catalog::ResourceType;
-use deletion::{deletion_stake, gravest, indirect_stake};
+use deletion::{deletion_stake, indirect_stake};
 use facts::{Category, NameReuse};
 use fate::old_object_fate;
+use json_diff::kinds::ChangeKind;
 pub use migration::migration_steps;
 use stated_type::stated_type;
 use std::cell::LazyCell;
-use update::update_stake;
+use std::cmp::Reverse;
+use update::{UpdateEvidence, evidence_for, update_stake};
 
 const UPLOAD_NOTE: &str = "It was uploaded from the configuration";
 
@@ -217,14 +221,25 @@ impl<'a> TypedChange<'a> {
 
     fn assess_update(&self) -> Option<Assessed> {
         let settings = LazyCell::new(|| self.settings());
-        let updates = self.resource_type.updates.iter();
-        let stake =
-            gravest(updates.filter_map(|(category, update)| update_stake(category, update, &settings)))?;
-
-        if !self.is_planned {
-            return Some((Impact { data_loss: DataLoss::Possible, ..Impact::default() }, None));
+        let mut stakes = Vec::new();
+        for (category, update) in &self.resource_type.updates {
+            let stake = update_stake(category, update, &settings);
+            stakes.extend(stake.map(|stake| (evidence_for(update, &settings), stake)));
         }
-        Some((Impact { data_loss: data_loss(&stake), ..Impact::default() }, Some(stake)))
+        let rank = |(evidence, stake): &(UpdateEvidence, Stake)| {
+            (*evidence != UpdateEvidence::None, stake.holds_data, *evidence)
+        };
+        let (evidence, stake) = stakes.into_iter().min_by_key(|each| Reverse(rank(each)))?;
+
+        let possible = Impact { data_loss: DataLoss::Possible, ..Impact::default() };
+        Some(match evidence {
+            _ if !self.is_planned => (possible, None),
+            UpdateEvidence::None => with_unknown_effect(Assessed::default()),
+            UpdateEvidence::Key => (possible, Some(stake)),
+            UpdateEvidence::Values => {
+                (Impact { data_loss: data_loss(&stake), ..Impact::default() }, Some(stake))
+            }
+        })
     }
 
     fn assess_destruction(&self) -> Option<Assessed> {
@@ -281,10 +296,23 @@ impl<'a> TypedChange<'a> {
     /// The catalog needs the source of an object, which text hides. A new content hash shows the upload all the same.
     fn as_upload(&self, stake: Stake) -> Stake {
         let is_certain_loss = data_loss(&stake) == DataLoss::Yes;
-        if !is_certain_loss || !self.change.has_elided_values() || !self.is_upload() {
+        if !is_certain_loss
+            || !self.change.has_elided_values()
+            || !(self.is_upload() || self.lists_new_source())
+        {
             return stake;
         }
         Stake { holds_data: HoldsData::Perhaps, note: Some(UPLOAD_NOTE.to_owned()), ..stake }
+    }
+
+    /// Whether a table row has `~source`, which shows that both the old object and the new one have a source.
+    fn lists_new_source(&self) -> bool {
+        if RoutineType::of(&self.change.r#type).is_none_or(|routine| routine.upload_key.is_none()) {
+            return false;
+        }
+
+        let settings = self.settings();
+        UPLOAD_SOURCES.iter().any(|name| settings.listing(name) == Some(Listing::Listed(ChangeKind::Update)))
     }
 
     fn is_unknown_type(&self) -> bool {
@@ -345,7 +373,7 @@ fn keeps_name(NameReuse { property, within, .. }: &NameReuse, settings: &Resourc
 }
 
 fn compare(old: &[Setting], new: &[Setting]) -> Truth {
-    if old.iter().chain(new).any(|value| *value == Setting::Unknown) {
+    if old.iter().chain(new).any(Setting::is_open) {
         return Truth::Maybe;
     }
     (old == new).into()

@@ -8,6 +8,8 @@ use json_diff::sort::Order;
 
 const WORST_CASE: &str = "That is the worst case: the setting is sensitive or known only after apply";
 
+const UNPRINTED_VALUE: &str = "That happens only with some values, and the input does not show them";
+
 const HIDDEN_SETTING: &str = "That is the worst case: it depends on a setting that the input does not show";
 
 pub fn update_stake(
@@ -24,7 +26,7 @@ pub fn update_stake(
     new.order();
 
     let is_unchanged =
-        old == new && (!old.contains(&Setting::Unknown) || settings.is_stated_unchanged(&update.property));
+        old == new && (!old.iter().any(Setting::is_open) || settings.is_stated_unchanged(&update.property));
     let is_unchanged = is_unchanged || settings.is_left_to_cloud_control(&update.property);
     let safeguard = update.unless.as_ref().map_or_else(Vec::new, |name| settings.planned(name));
     if is_unchanged || safeguard.iter().any(|value| is_on(value) == Some(true)) {
@@ -63,7 +65,9 @@ pub fn update_stake(
 
     let falls_back_to_hidden = new.is_empty()
         && update.default_from.as_ref().is_some_and(|name| settings.planned(name).contains(&Setting::Hidden));
-    let note = if is_hidden {
+    let note = if new.contains(&Setting::Listed) {
+        Some(UNPRINTED_VALUE)
+    } else if is_hidden {
         Some(WORST_CASE)
     } else if falls_back_to_hidden || safeguard.contains(&Setting::Hidden) {
         Some(HIDDEN_SETTING)
@@ -75,6 +79,24 @@ pub fn update_stake(
         let stake = stake_of(category, update);
         Stake { note: note.map(str::to_owned).or(stake.note), ..stake }
     })
+}
+
+/// How much the input shows about the setting of a lossy update.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum UpdateEvidence {
+    /// Not even that it changes.
+    None,
+    /// That it changes, or that the attribute around it does.
+    Key,
+    Values,
+}
+
+pub fn evidence_for(update: &LossyUpdate, settings: &ResourceSettings) -> UpdateEvidence {
+    match settings.planned(&update.property)[..] {
+        [Setting::Unlisted] => UpdateEvidence::None,
+        [Setting::Listed] if update.when != LossTrigger::Edited => UpdateEvidence::Key,
+        _ => UpdateEvidence::Values,
+    }
 }
 
 pub fn stake_of(category: &'static Category, update: &'static LossyUpdate) -> Stake {

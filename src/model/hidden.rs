@@ -8,6 +8,7 @@
 use super::truth::Truth;
 pub use json_diff::diff::HIDDEN;
 use json_diff::json::{Document, NodeId, NodeKind};
+use json_diff::kinds::ChangeKind;
 use json_diff::path::{Path, Step};
 use std::collections::BTreeSet;
 
@@ -24,6 +25,25 @@ pub struct Gaps {
     pub partial_lists: BTreeSet<Path>,
     /// Lists of blocks beside hidden blocks, which text counts without saying what or where they are.
     pub unindexed_lists: BTreeSet<Path>,
+    pub listed: ListedKeys,
+}
+
+/// The keys that a table row names without their values, as in `[diff: +tags~name,timeou`.
+#[derive(Clone, Debug, Default)]
+pub struct ListedKeys {
+    pub keys: Vec<(String, ChangeKind)>,
+    /// The start of the name in which the list is cut off. It shows nothing about any key.
+    pub cut_key: Option<(String, ChangeKind)>,
+    /// Whether the list is missing or cut, and no values make up for it.
+    pub is_open: bool,
+}
+
+/// What a table row says about a top-level key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Listing {
+    Listed(ChangeKind),
+    /// It is not listed, but the list is open, so it may change too.
+    Unlisted,
 }
 
 /// Which of a resource's own members may be hidden.
@@ -99,6 +119,13 @@ impl ResourceSide<'_> {
             }
         }
         if self.is_marker(node) { Seen::Hidden } else { Seen::Present(node) }
+    }
+
+    /// `None` unless the key that `is_key` accepts may change without printed values.
+    pub fn listing(self, is_key: &dyn Fn(&str) -> bool) -> Option<Listing> {
+        let ListedKeys { keys, is_open, .. } = &self.gaps?.listed;
+        let listed = keys.iter().find(|(key, _)| is_key(key)).map(|(_, kind)| Listing::Listed(*kind));
+        listed.or(is_open.then_some(Listing::Unlisted))
     }
 
     /// Whether a value is missing, null or the empty string.

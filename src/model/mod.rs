@@ -19,7 +19,7 @@ pub use change::{
     ChangeValues, Dependency, LoggedCall, OldObject, ProviderChange, Rename, ResourceChange, Section,
     Settings, SideSpans, StatedChange, WrittenResource,
 };
-pub use hidden::{Gaps, HIDDEN, OmittedMembers, ResourceSide, Seen, UNNAMED, is_marker};
+pub use hidden::{Gaps, HIDDEN, Listing, OmittedMembers, ResourceSide, Seen, UNNAMED, is_marker};
 pub use mangled::is_mangled;
 pub use origin::{AttributeTrace, DependsOn, ModuleInputs, TracedOrigin};
 pub use plan::{ComparedSides, Plan, Segment, SegmentStatus};

@@ -34,6 +34,7 @@ mod values;
 pub use analysis::analyzed::{CausalAttribute, Diagnosis};
 pub use analysis::spelling::respelled_keys;
 pub use causes::{is_written_in, replaced_words, traced_argument};
+pub use diffs::routine::UPLOAD_SOURCES;
 pub use graph::affects::is_change;
 pub use id::{ChangeId, with_ids};
 pub use renames::{MatchedChange, MoveKind, MoveSet};

@@ -182,6 +182,8 @@ words! { (test)
         ValuesDiffer = "values-differ",
         /// The two are alike, but other resources of their modules differ.
         SiblingsDiffer = "siblings-differ",
+        /// Only a word in their names links the two.
+        SimilarName = "similar-name",
         /// Only the settings of a generated value are equal.
         Generated = "generated",
         /// A credential has another name or key, so the move may cancel its rotation.

@@ -36,6 +36,13 @@ testRules({
     right: () => review(row("update", DYNAMIC, "queue", "~__provider")),
     nearMiss: () => review(row("update", DYNAMIC, "queue", "~__provider,size")),
   },
+  "previews::rival_causes": {
+    situation: "HiddenCause",
+    source: "Made for this test",
+    right: () =>
+      review(block("replace", "acme:index/hook:Hook", "main", "~ size: 1 => 2", '~ zone: "a" => "b"')),
+    nearMiss: () => review(block("replace", "acme:index/hook:Hook", "main", "~ size: 1 => 2")),
+  },
   "previews::hidden_update": {
     situation: "HiddenUpdate",
     source: "Rebuilt from https://github.com/checkly/pulumi-checkly/issues/4",

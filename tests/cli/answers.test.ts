@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { review, toText } from "whyreplace";
+import { facts } from "whyreplace/provider-facts";
 import { planText } from "../support/plan-text.js";
 import { block, row } from "../support/pulumi-text.js";
 import { runCliWith } from "../support/run-cli.js";
@@ -76,9 +77,8 @@ test("advice writes values in the tool's language, and assigns no block", () => 
 
 test("a list of reasons that is cut off has no exact count", () => {
   const keys = Array.from({ length: 27 }, (_, index) => `key${index}`);
-  expect(
-    toText(review(row("replace", "acme:index:Disk", "a", `~${keys}`))).match(/(at least )?\d+ more/g),
-  ).toEqual(["at least 17 more"]);
+  const text = toText(review(row("replace", "aws:sqs:Queue", "a", `~name,${keys}`), { facts }));
+  expect(text.match(/(at least )?\d+ more/g)).toEqual(["at least 17 more"]);
 });
 
 describe("a placeholder in `cdk diff`", () => {

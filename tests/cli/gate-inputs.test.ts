@@ -127,7 +127,7 @@ Resources:
 `;
   const { status, stdout } = runCli(Buffer.from(preview), "--fail-on", "data-loss");
   expect(status).toBe(exit);
-  expect(stdout).not.toContain("retentionInD");
+  expect(stdout).not.toMatch(/retentionInD(?!…)/);
 });
 
 test.each([

@@ -231,7 +231,14 @@ export function isPossibleCause(resource: Pick<Resource, "happens" | "verdict">,
 }
 
 /** As in Terraform, setting a null attribute is an addition, and the reverse is a removal. */
-export function symbolOf({ old, new: now }: Pick<Finding, "old" | "new">): AttributeView["symbol"] {
+export function symbolOf({
+  kind,
+  old,
+  new: now,
+}: Pick<Finding, "old" | "new"> & Partial<Pick<Finding, "kind">>): AttributeView["symbol"] {
+  // Pulumi's table has signs, but no values.
+  if (old === null && now === null && (kind === "add" || kind === "delete"))
+    return kind === "add" ? "+" : "-";
   if (presence(old) === presence(now)) return "~";
   return presence(old) < presence(now) ? "+" : "-";
 }

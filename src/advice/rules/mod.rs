@@ -121,7 +121,14 @@ pub fn explain(subject: &Subject) -> Vec<Advice> {
         if subject.action == Action::Delete {
             return Vec::new();
         }
+        // The provider was not asked, so nothing about the update is its doing.
+        if subject.change.has_unknown_effect && subject.change.tool.diffs_on_apply {
+            return Vec::new();
+        }
         let advice = first_group(HIDDEN_VALUES, &|rule| rule(subject)).or_else(|| {
+            if subject.plan.has_rival_causes(subject.index) {
+                return previews::rival_causes(subject).map(|advice| vec![advice]);
+            }
             let attributes = ChangedAttributes::new(subject)?;
             let mut advice = first_group(ATTRIBUTES, &|rule| rule(&attributes))?;
             restrict_to_questions(&attributes, &mut advice);

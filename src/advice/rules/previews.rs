@@ -53,6 +53,12 @@ pub fn hidden_values(subject: &Subject) -> Option<Advice> {
     Some(Advice { grade, ..subject.advice(Situation::HiddenValues { properties }) })
 }
 
+/// Any of several properties may force a replacement, so advice about one would be a guess.
+pub fn rival_causes(subject: &Subject) -> Option<Advice> {
+    let is_root = subject.plan.roots_of(subject.index).is_empty();
+    is_root.then(|| subject.advice(Situation::HiddenCause {}))
+}
+
 fn shows_no_values(subject: &Subject) -> bool {
     subject.change.tool.syntax == ConfigSyntax::Program
         && subject.change.has_elided_values()

@@ -1,11 +1,11 @@
 //! Rules for differences that no value in the resource's configuration can remove.
 
-use crate::model::{ResourceSide, Truth};
-use crate::syntax::cursor::Cursor;
 use crate::advice::attributes::ChangedAttributes;
 use crate::advice::situation::{Advice, Situation};
+use crate::model::{ResourceSide, Truth};
 use crate::plan::Diagnosis;
 use crate::schema::FixedProperty;
+use crate::syntax::cursor::Cursor;
 
 /// One attribute loses the very value that another gains. Restoring either would declare the object as something that it is not.
 pub fn moved_value(changed: &ChangedAttributes) -> Option<Advice> {
@@ -87,21 +87,29 @@ pub fn equal_values(changed: &ChangedAttributes) -> Option<Advice> {
 pub fn zero_block(changed: &ChangedAttributes) -> Option<Advice> {
     let [attribute] = changed.attributes[..] else { return None };
     let is_plain = changed.change.tool.plans_state && !changed.change.is_redacted && !changed.is_replaced();
-    if !is_plain || attribute.is_masked || !matches!(attribute.diagnosis, Diagnosis::Added | Diagnosis::Changed) {
+    if !is_plain
+        || attribute.is_masked
+        || !matches!(attribute.diagnosis, Diagnosis::Added | Diagnosis::Changed)
+    {
         return None;
     }
 
     let path = attribute.path();
     let has_block = |side: &ResourceSide| {
         let value = path.find(side.document).map(|node| Cursor::at(side.document, node));
-        value.is_some_and(|value| value.is_map() || (value.length() == 1 && value.elements().all(Cursor::is_map)))
+        value.is_some_and(|value| {
+            value.is_map() || (value.length() == 1 && value.elements().all(Cursor::is_map))
+        })
     };
     let sides = changed.reviewed.documents.sides();
     let [side] = sides.iter().filter(|side| has_block(side)).collect::<Vec<_>>()[..] else { return None };
     let is_one_sided = path.find(side.other).is_none_or(|node| Cursor::at(side.other, node).is_zero());
 
-    let name = path.keys().last()?.to_owned();
-    (is_one_sided && side.is_zero(path) == Truth::Yes).then(|| changed.advice(Situation::ZeroBlock { name }))
+    let block = path.keys().last()?.to_owned();
+    let mut inexact = changed.change.inexact_paths.iter();
+    let is_whole = !inexact.any(|other| path.contains(other) || other.contains(path));
+    let is_zero = is_whole && side.is_zero(path) == Truth::Yes;
+    (is_one_sided && is_zero).then(|| changed.advice(Situation::ZeroBlock { block }))
 }
 
 fn advise(

@@ -2,7 +2,7 @@
 
 use super::analyzed::{CausalAttribute, Diagnosis};
 use crate::model::address::{is_data_source, module_of};
-use crate::model::{ATTRIBUTES, ResourceChange};
+use crate::model::{ATTRIBUTES, ConfigSyntax, ProviderChange, ResourceChange};
 use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
 use crate::plan::renames::{MatchedChange, Matching};
@@ -48,6 +48,12 @@ impl ReviewedPlan {
             if change.provider_change.is_some() {
                 causes.order_by_key(|because| because.path.as_deref() != Some("provider"));
             }
+            if self.has_rival_causes(index) {
+                let is_provider = |path: &str| path == "provider" && change.provider_change.is_some();
+                causes.retain(|because| {
+                    because.of.is_some() || because.path.as_deref().is_none_or(is_provider)
+                });
+            }
             for because in &mut causes {
                 because.probable = because.path.is_some() && change.has_unmarked_cause();
             }
@@ -58,6 +64,36 @@ impl ReviewedPlan {
             causes.extend(self.fallback_cause(index));
         }
         causes
+    }
+
+    /// Whether any of several properties may force a program's replacement, and no provider fact tells them apart.
+    pub fn has_rival_causes(&self, index: ChangeId) -> bool {
+        let change = &self.changes()[index];
+        if !change.has_unmarked_cause() || change.tool.syntax != ConfigSyntax::Program {
+            return false;
+        }
+
+        // What is true of every candidate is no guess.
+        let attributes = self.causal_attributes(index);
+        let are_all_spurious =
+            change.hidden_changes.is_empty() && attributes.iter().all(CausalAttribute::is_spurious);
+        if are_all_spurious || attributes.iter().any(|attribute| attribute.fact.is_some()) {
+            return false;
+        }
+
+        let facts = self.inputs.facts_for(&change.r#type);
+        let is_known = |path: &Path| facts.as_ref().is_some_and(|facts| facts.can_force(path) == Some(true));
+        // Another version of the same provider replaces nothing by itself, and an unnamed change may be just that.
+        let may_be_upgrade = matches!(
+            change.provider_change.as_deref(),
+            Some(ProviderChange::Upgrade(_) | ProviderChange::Unspecified)
+        );
+        let is_candidate =
+            |name: &String| !ATTRIBUTES.identities.contains(name) && (name != "provider" || !may_be_upgrade);
+        let candidates: BTreeSet<String> =
+            self.cause_paths(index).map(Path::first_name).filter(is_candidate).collect();
+        candidates.len() + usize::from(change.gaps.listed.cut_key.is_some()) > 1
+            && !self.cause_paths(index).any(is_known)
     }
 
     /// Adds the visible differences that explain an update or a replacement.

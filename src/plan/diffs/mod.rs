@@ -2,7 +2,7 @@
 
 pub mod caches;
 mod counterparts;
-mod routine;
+pub mod routine;
 mod rows;
 mod statements;
 mod successors;

@@ -15,7 +15,7 @@ use crate::syntax::cursor::Cursor;
 use json_diff::path::{Path, Step};
 
 /// The attributes that supply the content of an uploaded object.
-const UPLOAD_SOURCES: [&str; 3] = ["source", "content", "content_base64"];
+pub const UPLOAD_SOURCES: [&str; 3] = ["source", "content", "content_base64"];
 
 /// The attributes that hold a hash of that content.
 const CONTENT_HASHES: [&str; 6] =

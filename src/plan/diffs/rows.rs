@@ -14,7 +14,7 @@ use crate::schema::{
 };
 use crate::secret_names::NameKind;
 use crate::syntax::cursor::Cursor;
-use indexmap::IndexSet;
+use indexmap::{IndexMap, IndexSet};
 use json_diff::json::{Limits, quoted};
 use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::path_set::PatternSet;
@@ -111,7 +111,8 @@ fn valueless_rows(
     reviewed: &ReviewedResource,
     differences: &[AssessedDifference],
 ) -> Vec<DiffRow> {
-    if change.hidden_changes.is_empty() {
+    let listed = &change.gaps.listed;
+    if change.hidden_changes.is_empty() && listed.cut_key.is_none() {
         return Vec::new();
     }
 
@@ -122,7 +123,21 @@ fn valueless_rows(
         .filter(|(path, event)| *event == Event::ValueHidden && !with_row.meet(path))
         .map(|(path, _)| visible_part(path, &reviewed.decision().plan_metadata).to_string())
         .collect();
-    paths.into_iter().map(valueless_row).collect()
+
+    let signs: IndexMap<String, ChangeKind> = listed
+        .keys
+        .iter()
+        .map(|(key, kind)| (Path(vec![Step::Key(key.clone())]).to_string(), *kind))
+        .collect();
+    let signed_row = |path: String| DiffRow {
+        kind: signs.get(&path).copied().unwrap_or(ChangeKind::Update),
+        ..valueless_row(path)
+    };
+    let cut_row = listed
+        .cut_key
+        .as_ref()
+        .map(|(start, kind)| DiffRow { kind: *kind, ..valueless_row(format!("{start}…")) });
+    paths.into_iter().map(signed_row).chain(cut_row).collect()
 }
 
 fn valueless_row(path: String) -> DiffRow {

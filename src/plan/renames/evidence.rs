@@ -4,6 +4,7 @@ use super::comparison::{SlotComparison, SlotDifference};
 use super::lineage::{ParentChoice, Placement};
 use super::location::is_elsewhere;
 use super::objects::{FEW, Object, bare, changed_key, has_other_key, is_index, is_text};
+use super::similar_names::is_sole_similar_pair;
 use crate::model::ATTRIBUTES;
 use crate::plan::id::ChangeId;
 use crate::plan::values::known::{KnownValue, MIN_NAME_LENGTH};
@@ -152,7 +153,11 @@ impl MoveEvidence {
             return Some((Grade::Certain, None));
         }
         if around.siblings == Siblings::Disagree && !is_identified {
-            return ask(if self.is_distinguished() { MoveDoubt::ValuesDiffer } else { MoveDoubt::SiblingsDiffer });
+            return ask(if self.is_distinguished() {
+                MoveDoubt::ValuesDiffer
+            } else {
+                MoveDoubt::SiblingsDiffer
+            });
         }
         if is_linked {
             return likely;
@@ -175,7 +180,10 @@ impl MoveEvidence {
         if is_near || is_distinct || around.parent.is_some() {
             return likely;
         }
-        if self.weight > 0 { ask(MoveDoubt::Ambiguous) } else { None }
+        if self.weight > 0 {
+            return ask(MoveDoubt::Ambiguous);
+        }
+        if is_sole_similar_pair(pair) { ask(MoveDoubt::SimilarName) } else { None }
     }
 
     /// Whether the instances of two keys differ in a value that may force replacement, as two members of a team do.

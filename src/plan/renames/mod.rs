@@ -32,6 +32,7 @@ mod objects;
 mod search;
 mod sets;
 mod shifts;
+mod similar_names;
 mod simulation;
 
 pub use blocks::without_last_key;

@@ -153,7 +153,9 @@ impl ValueLister<'_> {
         remove_markers(self.change, &mut value);
 
         let origin = match value.r#type {
-            ValueType::Unknown if self.is_unreadable_policy(path) || self.is_argument_of_grant(path) => AttributeOrigin::Set,
+            ValueType::Unknown if self.is_unreadable_policy(path) || self.is_argument_of_grant(path) => {
+                AttributeOrigin::Set
+            }
             ValueType::Unknown => AttributeOrigin::Computed,
             // Any other origin would reveal something about the value.
             _ if value.masked == Some(MaskReason::Declared) => AttributeOrigin::Set,
@@ -179,7 +181,8 @@ impl ValueLister<'_> {
     fn is_argument_of_grant(&self, path: &Path) -> bool {
         let [Step::Key(name)] = &path.0[..] else { return false };
         let attribute = self.reviewed.type_facts.as_ref().and_then(|facts| facts.attribute_at(path));
-        let is_argument = attribute.is_some_and(|attribute| !attribute.is(Trait::Computed) && !attribute.is(Trait::ReadOnly))
+        let is_argument = attribute
+            .is_some_and(|attribute| !attribute.is(Trait::Computed) && !attribute.is(Trait::ReadOnly))
             || self.change.dependencies.iter().any(|used| used.property.as_ref() == Some(name));
 
         is_argument && self.reviewed.knowledge().security_sensitive(&Path::default()).is_some()

@@ -18,8 +18,15 @@ const PROTECTIONS: [&str; 4] = [
 pub fn find(resources: &Transitions) -> Vec<Problem> {
     let mut problems = name_conflicts(resources);
     for resource in resources.outcomes().filter(|each| each.action != Action::NoOp) {
-        let checks =
-            [type_change, named_replacement, rejected_update, service_token, policy_change, protection, replacement_note];
+        let checks = [
+            type_change,
+            named_replacement,
+            rejected_update,
+            service_token,
+            policy_change,
+            protection,
+            replacement_note,
+        ];
         problems.extend(checks.iter().filter_map(|check| check(resource)));
         problems.extend(emptied_warning(resource, resources));
     }
@@ -90,8 +97,10 @@ fn service_token(resource: &Transition) -> Option<Problem> {
         _ if is_edited => (Code::DeploymentRisk, "the update fails if the value changes"),
         _ => return None,
     };
-    let message = format!("{outcome}: CloudFormation does not allow a change to `{TOKEN}` of `{}`", resource.id);
-    let note = "Keep the old handler, or give the resource another logical ID. The old handler then deletes it.";
+    let message =
+        format!("{outcome}: CloudFormation does not allow a change to `{TOKEN}` of `{}`", resource.id);
+    let note =
+        "Keep the old handler, or give the resource another logical ID. The old handler then deletes it.";
     Some(Problem::new(code, message, None).with_note(note))
 }
 

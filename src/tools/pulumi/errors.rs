@@ -5,12 +5,31 @@ use super::urn;
 use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
 use indexmap::IndexSet;
-use json_diff::diagnostic::Code;
+use json_diff::diagnostic::{Code, Problem, Span};
 
 const MAX_NAMED: usize = 5;
 
 pub fn is_error(diagnostic: Cursor) -> bool {
     diagnostic.text_of("severity").as_deref() == Some("error")
+}
+
+/// Whether a message, or one of its lines, is the engine's refusal to delete or replace a protected resource.
+pub fn is_protection_error(message: &str) -> bool {
+    message.contains("marked for protection") || message.contains("because it is protected")
+}
+
+/// The first URN in double quotes.
+pub fn quoted_urn(message: &str) -> Option<&str> {
+    let start = message.find("\"urn:pulumi:")? + 1;
+    message[start..].split_once('"').map(|(urn, _)| urn)
+}
+
+/// Reports that the engine has stopped at protected resources, if it has.
+pub fn protection_problem(protected: &NamedResources, span: Option<Span>) -> Option<Problem> {
+    let message =
+        format!("Pulumi stopped, because `protect` prevents a deletion or replacement{}", protected.clause());
+    let note = "Undo the change, or turn `protect` off in an update of its own.";
+    (!protected.is_empty()).then(|| Problem::new(Code::PlanIncomplete, message, span).with_note(note))
 }
 
 /// The resources that a message is about, as Pulumi's table names them.
@@ -23,6 +42,16 @@ impl NamedResources {
         if r#type != STACK {
             self.0.insert(urn::table_name(r#type, name));
         }
+    }
+
+    pub fn add_urn(&mut self, urn: &str) {
+        if let Some([.., name]) = urn::fields(urn) {
+            self.add(&urn::type_in(urn), name);
+        }
+    }
+
+    pub fn contains(&self, r#type: &str, name: &str) -> bool {
+        !self.is_empty() && self.0.contains(&urn::table_name(r#type, name))
     }
 
     pub fn is_empty(&self) -> bool {
@@ -45,6 +74,7 @@ impl NamedResources {
 pub struct RunErrors {
     count: usize,
     resources: NamedResources,
+    protected: NamedResources,
 }
 
 impl RunErrors {
@@ -53,8 +83,9 @@ impl RunErrors {
         self.count += 1;
 
         let urn = error.text_of("urn").unwrap_or_default();
-        if let Some([.., name]) = urn::fields(&urn) {
-            self.resources.add(&urn::type_in(&urn), name);
+        self.resources.add_urn(&urn);
+        if let Some(message) = error.text_of("message").filter(|message| is_protection_error(message)) {
+            self.protected.add_urn(quoted_urn(&message).unwrap_or(&urn));
         }
     }
 
@@ -71,5 +102,6 @@ impl RunErrors {
         let message =
             format!("the run reported {errors}{}, so changes may be missing", self.resources.clause());
         builder.report(Code::PlanIncomplete, message, None);
+        builder.problems.extend(protection_problem(&self.protected, None));
     }
 }

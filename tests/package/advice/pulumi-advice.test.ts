@@ -146,12 +146,7 @@ const CASES: Record<string, [string, string, string, string[], string?]> = {
     "unknown",
     ["cidrBlock"],
   ],
-  "row of an unknown type": [
-    row("replace", "acme:index:Disk", "main", "~a,b"),
-    "inspect",
-    "unknown",
-    ["a", "b"],
-  ],
+  "row of an unknown type": [row("replace", "acme:index:Disk", "main", "~a,b"), "inspect", "unknown", []],
   "row of an update": [row("update", "acme:index:Disk", "main", "~a"), "inspect", "unknown", ["a"]],
   "dynamic provider code": [
     row("update", "pulumi-nodejs:dynamic:Resource", "main", "~__provider"),

@@ -267,12 +267,12 @@ test.each([
   expect(replaced(body)?.happens?.certainty).toBe(certainty);
 });
 
-test("a changed provider is the first probable cause", () => {
+test("a changed provider is the only probable cause", () => {
   const provider = (name: string) => `urn:pulumi:dev::shop::pulumi:providers:db::${name}::1`;
   const because = replaced(
     `    [provider: ${provider("east")} => ${provider("west")}]\n  ~ size: 1 => 2`,
   )?.because;
-  expect(because?.map(({ path }) => path)).toEqual(["provider", "size"]);
+  expect(because?.map(({ path }) => path)).toEqual(["provider"]);
 });
 
 test("the undo of an element that is added after a gap removes it", () => {

@@ -1,11 +1,13 @@
 // Shortens the updates in Pulumi's table, which names the changed keys but has no values.
 
+import type { DiffRow } from "../../../generated/types.js";
 import { happensTo } from "../../../model/actions.js";
 import { lacksValues } from "../../../model/labels.js";
 import type { Resource } from "../../../model/report.js";
 import { rowsOf } from "../../../model/rows.js";
 import { hasKeyTable } from "../../../tools/index.js";
 import type { ChangeView } from "../../types.js";
+import { symbolOf } from "../../values/attribute.js";
 import { displayPath } from "../../values/json-format.js";
 import type { ChangeOptions } from "../outline/options.js";
 import type { ChangeGroup } from "../outline/outline.js";
@@ -22,13 +24,16 @@ function hasOnlyKeys(resource: Resource): boolean {
   return rows.length > 0 && rows.every(lacksValues) && because.every(({ event }) => event === "value-hidden");
 }
 
+/** The line starts with `~`, so only the other signs are repeated. */
+const signedKey = (row: DiffRow): string => symbolOf(row).replace("~", "") + displayPath(row.label);
+
 export function withKeyLines(view: ChangeView, group: ChangeGroup, options: ChangeOptions): ChangeView {
   const isCandidate = hasKeyTable(options.tool) && !options.verbose && !group.isEdit && view.cascade === null;
   if (!isCandidate || !group.roots.every(hasOnlyKeys)) return view;
 
   const keyLines = group.roots.map((resource) => ({
     name: displayName(resource, options.qualified ?? false),
-    keys: rowsOf(resource).map(({ label }) => displayPath(label)),
+    keys: rowsOf(resource).map(signedKey),
   }));
   return { ...view, cause: [], advice: [], keyLines };
 }

@@ -1,4 +1,3 @@
-import type { Tool } from "../../../generated/types.js";
 import type { Resource } from "../../../model/report.js";
 import type { ViewOptions } from "../../types.js";
 import type { AdviceOptions } from "../change/advice.js";

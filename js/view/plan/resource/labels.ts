@@ -136,6 +136,7 @@ function symbolOf(resource: Resource): string {
   const { action, order, reasons } = happensTo(resource);
   if (action !== "replace") return termsOf(resource).symbol;
   if (reasons.includes("forget")) return "./+";
+  if (order === null && isOfPulumi(resource)) return "+-";
   return order === "create-first" ? "+/-" : "-/+";
 }
 

@@ -107,7 +107,11 @@ function incompleteAlert(report: PlainPlan): PlanAlert {
   if (errors.some(({ code }) => code === "apply-failed")) {
     const isWhole = errors.every(({ code }) => code === "apply-failed");
     const failure = ["The apply failed. Some of these changes may already have been made."];
-    return planAlert("failed", "danger", joinRich([failure, isWhole ? [] : rich`${plan} is partial. ${warning}`]));
+    return planAlert(
+      "failed",
+      "danger",
+      joinRich([failure, isWhole ? [] : rich`${plan} is partial. ${warning}`]),
+    );
   }
 
   if (diagnostics.some(({ code }) => code === "plan-unconfirmed"))
@@ -196,8 +200,7 @@ export const DATA_ALERTS: Partial<Record<RiskKind, DataAlert>> = {
   unknown: {
     kind: "possible-data-loss",
     level: "warning",
-    describe: ({ length }) =>
-      rich`Possible data loss in ${pluralize(length, "resource")} of an unknown type.`,
+    describe: unknownAlertText,
   },
   deferred: {
     kind: "deferred",
@@ -210,6 +213,17 @@ export const DATA_ALERTS: Partial<Record<RiskKind, DataAlert>> = {
     describe: standingText,
   },
 };
+
+/** An update of a known type can have an unknown effect too. */
+function unknownAlertText(resources: readonly Resource[]): RichText {
+  const count = pluralize(resources.length, "resource");
+  const hasUpdate = resources.some((resource) => happensTo(resource).action === "update");
+  return [
+    hasUpdate
+      ? `The effect on data is not known for ${count}.`
+      : `Possible data loss in ${count} of an unknown type.`,
+  ];
+}
 
 /** The sections leave these resources out, so this names them. */
 function standingText(resources: readonly Resource[]): RichText {

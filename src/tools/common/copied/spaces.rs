@@ -29,7 +29,10 @@ pub fn edits(text: &str) -> Vec<TextEdit> {
 fn is_terraform_text(text: &str) -> bool {
     let has_notation = |line: &str| {
         let words: Vec<&str> = line.split_whitespace().collect();
-        matches!(words[..], ["~" | "+" | "-" | "-/+" | "+/-", "resource", _, _, "{"] | [.., "#", "forces", "replacement"])
+        matches!(
+            words[..],
+            ["~" | "+" | "-" | "-/+" | "+/-", "resource", _, _, "{"] | [.., "#", "forces", "replacement"]
+        )
     };
     text.lines().any(has_notation)
 }
@@ -88,7 +91,9 @@ fn edit_line(line: &str, offset: usize, is_json: &mut bool, edits: &mut Vec<Text
 
     let found = substitutes_in(line);
     let edits_strings = !*is_json && found.iter().any(|each| !each.is_quoted);
-    edits.extend(found.into_iter().filter(|each| edits_strings || !each.is_quoted).map(|each| each.edit(offset)));
+    edits.extend(
+        found.into_iter().filter(|each| edits_strings || !each.is_quoted).map(|each| each.edit(offset)),
+    );
 }
 
 struct Substitute {
@@ -105,7 +110,11 @@ impl Substitute {
 
 fn substitutes_in(line: &str) -> Vec<Substitute> {
     let substitute = |(index, character, is_quoted): (usize, char, bool)| {
-        Some(Substitute { range: index..index + character.len_utf8(), space: replacement(character)?, is_quoted })
+        Some(Substitute {
+            range: index..index + character.len_utf8(),
+            space: replacement(character)?,
+            is_quoted,
+        })
     };
     characters(line).filter_map(substitute).collect()
 }

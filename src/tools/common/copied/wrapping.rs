@@ -10,6 +10,9 @@ const WIDTHS: RangeInclusive<usize> = 40..=400;
 /// Words of plan text that can follow a break but never start a line.
 const OPERATORS: [&str; 6] = ["-> ", "=> ", "= ", "> \"", "> (", "# forces "];
 
+/// Words of a resource's heading that a space always follows.
+const HEADING_WORDS: [&str; 5] = [" will", " will be", " must", " must be", " will be updated"];
+
 /// Returns the edits that remove the line breaks that a terminal inserted.
 pub fn edits(text: &str) -> Vec<TextEdit> {
     let Some(width) = terminal_width(text) else { return Vec::new() };
@@ -62,6 +65,10 @@ fn may_be_word_wrapped(text: &str, width: usize, is_full: &dyn Fn(&str) -> bool)
 
         let next_word = content(next).split(' ').next().unwrap_or_default();
         let is_broken = continues(line, next, &LineNesting::new(line));
+        if is_broken && is_full(line) && breaks_between_heading_words(line, next) {
+            return true;
+        }
+
         if is_broken && is_full(line) {
             full_breaks += 1;
             breaks_word_in_string = LineNesting::new(line).is_quoted;
@@ -74,7 +81,16 @@ fn may_be_word_wrapped(text: &str, width: usize, is_full: &dyn Fn(&str) -> bool)
     }
 
     // The longest line is full by definition, so it takes a second one or a usual width to show a terminal.
-    full_breaks == 1 && breaks_word_in_string && !width.is_multiple_of(10) && lines(text).filter(|(_, line)| is_full(line)).count() == 1
+    full_breaks == 1
+        && breaks_word_in_string
+        && !width.is_multiple_of(10)
+        && lines(text).filter(|(_, line)| is_full(line)).count() == 1
+}
+
+/// A terminal would have kept the space after `# a.b will be` on one of the two lines, or left the first one short.
+fn breaks_between_heading_words(line: &str, next: &str) -> bool {
+    let ends_with_word = HEADING_WORDS.iter().any(|words| content(line).ends_with(words));
+    line.trim_start().starts_with("# ") && ends_with_word && !next.starts_with(' ')
 }
 
 /// Whether `next` is part of the wrapped line that begins with `first`.

@@ -10,6 +10,7 @@ use crate::model::{OldObject, ProviderChange, ResourceChange, Section};
 use crate::schema::{Action, Event, RemovedProtection, Stated};
 use crate::tools::common::log::LogLine;
 use crate::tools::common::text_plan::TextPlan;
+use crate::tools::pulumi::errors::NamedResources;
 use crate::tools::pulumi::profile::{IMPORT_REASON, PROFILE};
 use crate::tools::pulumi::stacks::STACK;
 use crate::tools::pulumi::step::{StepRole, replace_order};
@@ -34,6 +35,7 @@ pub fn push_changes(plan: &mut TextPlan, run: &TextRun, groups: &[StepGroup], st
         section: if run.is_refresh() { Section::Drift } else { Section::Planned },
         delete_event: if is_destroy { Event::Destroy } else { Event::Removed },
         parent_types,
+        protected: &run.protected,
         addresses: IndexMap::new(),
         first_damage: None,
         steps: Vec::new(),
@@ -53,6 +55,8 @@ struct RunConverter<'p> {
     section: Section,
     delete_event: Event,
     parent_types: BTreeSet<&'p str>,
+    /// The resources at which the run stopped, because they are protected.
+    protected: &'p NamedResources,
     /// How often each address without a URN was used.
     addresses: IndexMap<String, usize>,
     first_damage: Option<Span>,
@@ -91,7 +95,7 @@ impl RunConverter<'_> {
         change.is_component = main.r#type == STACK;
         change.has_failed = group.0.iter().any(|step| step.has_failed && step.op != "same");
         self.plan.stacks[self.stack].removed_protections.extend(removed_protection(group, &change.address));
-        if main.is_protected {
+        if main.is_protected || self.protected.contains(main.r#type, main.name) {
             Rc::make_mut(&mut change.settings).insert("protect".to_owned(), "true".to_owned());
         }
 
@@ -114,6 +118,7 @@ impl RunConverter<'_> {
                 // Any property may change, including one that deletes data.
                 let is_unknown = action == Some(Action::Update)
                     && group.0.iter().all(|step| step.omits_keys || step.role() == StepRole::Refresh);
+                change.gaps.listed.is_open = is_unknown;
                 if is_unknown {
                     self.plan.values(None, None)
                 } else {
@@ -164,6 +169,8 @@ impl RunConverter<'_> {
         let main = group.main();
         let mut shown = Vec::new();
         let mut old_inputs = Vec::new();
+        let mut applied = Vec::new();
+        let has_preview = group.0.iter().any(|step| !step.is_applied);
         for step in &group.0 {
             let (properties, damage) = properties::parse(self.plan, &step.body);
             self.first_damage = self.first_damage.or(damage);
@@ -180,8 +187,17 @@ impl RunConverter<'_> {
             let is_more_detailed = shown.is_empty() || (is_preferred && has_changes(&properties));
             if has_main_action && !properties.is_empty() && is_more_detailed {
                 shown = properties;
+            } else if has_main_action && step.is_applied && has_preview {
+                applied.extend(properties.into_iter().filter(|property| !property.marker.is_empty()));
             }
         }
+
+        // An update can change more than its preview has shown.
+        applied.retain(|property| {
+            !shown.iter().any(|other| other.key == property.key && !other.marker.is_empty())
+        });
+        shown.retain(|property| !applied.iter().any(|other| other.key == property.key));
+        shown.extend(applied);
 
         let mut keys = BTreeSet::new();
         keys.extend(shown.iter().map(|property| property.key));
@@ -235,7 +251,7 @@ impl RunConverter<'_> {
 /// A block shows that `protect` is turned off. A row shows only that it changes.
 fn removed_protection(group: &StepGroup, address: &str) -> Option<RemovedProtection> {
     let is_certain = group.0.iter().any(|step| step.is_unprotected);
-    let is_changed = group.0.iter().any(|step| step.changed_keys.contains(&"protect"));
+    let is_changed = group.0.iter().any(|step| step.keys().any(|key| key == "protect"));
     let is_turned_on = !is_certain && group.0.iter().any(|step| step.is_protected);
     if is_turned_on || !(is_certain || is_changed) {
         return None;
@@ -305,7 +321,7 @@ fn add_keys_without_values(
     add_marked_keys(properties, &mut seen);
 
     let steps = group.0.iter().filter(|step| step.role() != StepRole::Refresh);
-    for &key in steps.flat_map(|step| &step.changed_keys) {
+    for &(key, kind) in steps.flat_map(|step| &step.changed_keys) {
         // Rows list these options as if they were properties.
         if is_replaced && matches!(key, "provider" | "protect") {
             continue;
@@ -318,7 +334,16 @@ fn add_keys_without_values(
             change.other_reasons.push("taint");
         } else {
             change.hidden_changes.push((Path(vec![Step::Key(key.to_owned())]), Event::ValueHidden));
+            change.gaps.listed.keys.push((key.to_owned(), kind));
         }
+    }
+
+    // Another row or a block may have the whole name.
+    let is_whole_elsewhere = |start: &str| !start.is_empty() && seen.iter().any(|key| key.starts_with(start));
+    if group.0.iter().all(|step| step.omits_keys || step.role() == StepRole::Refresh) {
+        let cut_key =
+            group.0.iter().filter_map(|step| step.cut_key).find(|(start, _)| !is_whole_elsewhere(start));
+        change.gaps.listed.cut_key = cut_key.map(|(start, kind)| (start.to_owned(), kind));
     }
     !seen.is_empty()
 }

@@ -66,7 +66,7 @@ fn rows_by_changed_key<'t>(groups: &[StepGroup<'_, 't>]) -> IndexMap<&'t str, Op
         if has_values {
             continue;
         }
-        for &key in group.0.iter().flat_map(|step| &step.changed_keys) {
+        for key in group.0.iter().flat_map(|step| step.keys()) {
             let owner = owners.entry(key).or_insert(Some(index));
             *owner = owner.filter(|owner| *owner == index);
         }

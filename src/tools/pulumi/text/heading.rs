@@ -11,6 +11,7 @@ use crate::tools::common::log::LogLine;
 use crate::tools::pulumi::stacks::STACK;
 use crate::tools::pulumi::step::{StepRole, operation};
 use crate::tools::pulumi::urn;
+use json_diff::kinds::ChangeKind;
 
 /// A row's marker, its operation, and the start of its status in every tense.
 const ROW_OPERATIONS: [(&str, &str, &str); 14] = [
@@ -63,8 +64,12 @@ pub struct TextStep<'t> {
     pub providers: Option<(&'t str, &'t str)>,
     /// Each table row is a distinct resource, whereas progress lines repeat.
     pub is_table_row: bool,
-    /// The names in a row's `[diff: …]`.
-    pub changed_keys: Vec<&'t str>,
+    /// Whether the step is of an update, rather than of a preview.
+    pub is_applied: bool,
+    /// The names in a row's `[diff: …]`, with their signs.
+    pub changed_keys: Vec<(&'t str, ChangeKind)>,
+    /// The start of the name in which that list is cut off.
+    pub cut_key: Option<(&'t str, ChangeKind)>,
     /// Whether this is a row whose `[diff: …]` is missing or truncated.
     pub omits_keys: bool,
     pub body: Vec<&'t LogLine<'t>>,
@@ -146,20 +151,26 @@ impl<'t> TextStep<'t> {
         self.changed_keys = changed_keys(diff.split(']').next().unwrap_or_default());
         // Early versions print `changes: +-a, ~ b`.
         let legacy = status.split_once("changes: ").into_iter().flat_map(|(_, keys)| keys.split([',', ' ']));
-        self.changed_keys
-            .extend(legacy.map(|key| key.trim_start_matches(['+', '-', '~'])).filter(|key| !key.is_empty()));
+        let legacy_keys =
+            legacy.map(|key| key.trim_start_matches(['+', '-', '~'])).filter(|key| !key.is_empty());
+        self.changed_keys.extend(legacy_keys.map(|key| (key, ChangeKind::Update)));
 
         let is_unclosed = !diff.is_empty() && !diff.contains(']');
-        let has_ellipsis =
-            self.changed_keys.last().is_some_and(|key| key.ends_with("...") || key.ends_with('…'));
-        let is_truncated = is_unclosed || has_ellipsis;
-        if is_truncated {
-            // The last name of a truncated list may be partial.
-            self.changed_keys.pop();
+        let has_ellipsis = self.keys().last().is_some_and(|key| key.ends_with("...") || key.ends_with('…'));
+        if is_unclosed && diff.trim_end().ends_with([',', '-', '~']) {
+            self.cut_key = Some(("", ChangeKind::Update));
+        } else if is_unclosed || has_ellipsis {
+            self.cut_key =
+                self.changed_keys.pop().map(|(key, kind)| (key.trim_end_matches(['.', '…']), kind));
         }
 
-        self.omits_keys = self.changed_keys.is_empty() || is_truncated;
-        self.changes_provider = self.changed_keys.contains(&"provider");
+        self.omits_keys = self.changed_keys.is_empty() || is_unclosed || has_ellipsis;
+        let changes_provider = self.keys().any(|key| key == "provider");
+        self.changes_provider = changes_provider;
+    }
+
+    pub fn keys(&self) -> impl Iterator<Item = &'t str> + use<'_, 't> {
+        self.changed_keys.iter().map(|(key, _)| *key)
     }
 
     /// Reads an `[id=…]`, `[urn=…]` or `[provider…]` line.
@@ -258,10 +269,16 @@ fn split_status<'t>(
 }
 
 /// Splits `+a,b-c~d`. The groups come in this order, so only the first hyphen before `~` is a sign.
-fn changed_keys(diff: &str) -> Vec<&str> {
+fn changed_keys(diff: &str) -> Vec<(&str, ChangeKind)> {
     let (rest, updated) = diff.split_once('~').unwrap_or((diff, ""));
     let (added, removed) = rest.split_once('-').unwrap_or((rest, ""));
+    let groups = [
+        (added.trim_start_matches('+'), ChangeKind::Add),
+        (removed, ChangeKind::Delete),
+        (updated, ChangeKind::Update),
+    ];
+
     let keys =
-        [added.trim_start_matches('+'), removed, updated].into_iter().flat_map(|group| group.split(','));
-    keys.map(str::trim).filter(|key| !key.is_empty()).collect()
+        groups.into_iter().flat_map(|(group, kind)| group.split(',').map(move |key| (key.trim(), kind)));
+    keys.filter(|(key, _)| !key.is_empty()).collect()
 }

@@ -12,8 +12,10 @@ mod lists;
 mod properties;
 mod run;
 mod summary;
+mod update;
 mod values;
 
+use super::errors::protection_problem;
 use super::preview::PARTIAL_PREVIEW;
 use super::profile::PROFILE;
 use super::urn;
@@ -23,8 +25,7 @@ use crate::tools::common::log::Prefix;
 use crate::tools::common::text_plan::TextPlan;
 use grouping::{StepGroup, group_steps};
 use heading::{RowLayout, TextStep, with_lost_marker};
-use json_diff::diagnostic::Code;
-use json_diff::sort::Order;
+use json_diff::diagnostic::{Code, Span};
 use line::MarkedLine;
 use run::{TextRun, banner, runs};
 use summary::COUNTED;
@@ -96,21 +97,25 @@ pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
 
     for stream in streams {
         let mut stream_runs = runs(&stream.lines);
-        stream_runs.dedup_by(|run, previous| repeats_preview(run, previous));
-        for run in &stream_runs {
+        stream_runs.iter_mut().for_each(update::mark_unfinished);
+
+        let mut remaining = stream_runs.iter().peekable();
+        while let Some(run) = remaining.next() {
             // A command that fails before its banner prints only the error.
             if run.is_empty() {
                 report_failure(plan, run);
                 continue;
             }
+
+            let applied = remaining.next_if(|next| update::performs(next, run));
             has_preview |= run.is_preview();
-            has_values |= !run.blocks.is_empty();
-            read_run(plan, run, stream.name.as_deref());
+            has_values |= [run].into_iter().chain(applied).any(|each| !each.blocks.is_empty());
+            read_run(plan, run, applied, stream.name.as_deref());
         }
     }
 
     if plan.stacks.is_empty() {
-        read_run(plan, &TextRun::default(), None);
+        read_run(plan, &TextRun::default(), None, None);
     } else {
         plan.is_past = !has_preview;
     }
@@ -122,42 +127,60 @@ pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
     plan.report(Code::PlanText, message, None);
 }
 
-fn read_run(plan: &mut TextPlan, run: &TextRun, stream_name: Option<&str>) {
+/// `applied` is the update that follows a preview.
+fn read_run<'t>(
+    plan: &mut TextPlan,
+    run: &TextRun<'t>,
+    applied: Option<&TextRun<'t>>,
+    stream_name: Option<&str>,
+) {
+    let halves: Vec<&TextRun> = [run].into_iter().chain(applied).collect();
     let from_urn = run
         .blocks
         .iter()
         .find_map(|block| urn::fields(block.urn?))
         .map(|[stack, project, ..]| [project, stack].join("/"));
-    let stack = plan.add_stack(from_urn.as_deref().or(run.stack).or(stream_name), &PROFILE);
-    let groups = group_steps(run);
-    let first_change = plan.changes.len();
-    let damage = run.first_damage.or(changes::push_changes(plan, run, &groups, stack));
-    let unchecked = run.unchecked.mark(&mut plan.changes[first_change..]);
-    plan.problems.extend(unchecked);
-    if run.partial_warning.is_some() {
-        plan.report(Code::PreviewPartial, PARTIAL_PREVIEW, run.partial_warning);
-    }
+    let from_banner = halves.iter().find_map(|half| half.stack);
+    let stack = plan.add_stack(from_urn.as_deref().or(from_banner).or(stream_name), &PROFILE);
 
-    if has_failed(run) {
+    let mut groups = group_steps(run);
+    if let Some(applied) = applied {
+        update::merge(&mut groups, group_steps(applied));
+    }
+    let first_change = plan.changes.len();
+    let mut damage = changes::push_changes(plan, run, &groups, stack);
+
+    for half in halves {
+        let unchecked = half.unchecked.mark(&mut plan.changes[first_change..]);
+        plan.problems.extend(unchecked);
+        if half.partial_warning.is_some() {
+            plan.report(Code::PreviewPartial, PARTIAL_PREVIEW, half.partial_warning);
+        }
+        if report_defect(plan, half, half.first_damage.or(damage.take())) {
+            plan.stacks[stack].complete = false;
+        }
+    }
+}
+
+/// Reports why changes may be missing from a run. Returns whether they may.
+fn report_defect(plan: &mut TextPlan, run: &TextRun, damage: Option<Span>) -> bool {
+    if run.has_failed() {
         report_failure(plan, run);
-    } else if let Some(reason) = incompleteness(run, &groups) {
+    } else if let Some(reason) = incompleteness(run, &group_steps(run)) {
         plan.incomplete(format!("{reason}, so changes may be missing"), None);
     } else if damage.is_some() {
         plan.incomplete("the text is abbreviated or damaged here, so changes may be missing", damage);
     } else {
-        return;
+        return false;
     }
-    plan.stacks[stack].complete = false;
+    true
 }
 
 /// Error messages can contain secrets, so only the position is reported.
 fn report_failure(plan: &mut TextPlan, run: &TextRun) {
     let message = format!("Pulumi reported an error{}, so changes may be missing", run.failed.clause());
     plan.report(Code::PlanIncomplete, message, run.first_error);
-}
-
-fn has_failed(run: &TextRun) -> bool {
-    run.first_error.is_some() || run.totals.as_ref().is_some_and(|totals| totals.errored > 0)
+    plan.problems.extend(protection_problem(&run.protected, run.first_error));
 }
 
 fn incompleteness(run: &TextRun, groups: &[StepGroup]) -> Option<String> {
@@ -178,20 +201,4 @@ fn incompleteness(run: &TextRun, groups: &[StepGroup]) -> Option<String> {
     }
     // The totals omit deletions left over from an earlier replacement, so they cannot prove that no step was cut off.
     (!run.has_start).then(|| "the beginning of the output is missing".to_owned())
-}
-
-/// Whether a run is the successful second half of `pulumi up`, with exactly the changes of its preview.
-fn repeats_preview(run: &TextRun, preview: &TextRun) -> bool {
-    let changes = |run: &TextRun| {
-        let groups = group_steps(run);
-        let changed = groups.iter().map(StepGroup::main).filter(|step| step.op != "same");
-        let mut listing: Vec<String> =
-            changed.map(|step| [step.op, step.r#type, step.name].join(" ")).collect();
-        listing.order();
-        (!has_failed(run) && incompleteness(run, &groups).is_none()).then_some(listing)
-    };
-    preview.is_preview()
-        && !run.is_preview()
-        && run.stack == preview.stack
-        && changes(run).is_some_and(|applied| changes(preview) == Some(applied))
 }

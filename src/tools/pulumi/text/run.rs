@@ -6,7 +6,7 @@ use super::properties::{is_changed_property, marked_key};
 use super::summary::{Totals, count};
 use crate::tools::common::failure::FailureDetector;
 use crate::tools::common::log::LogLine;
-use crate::tools::pulumi::errors::NamedResources;
+use crate::tools::pulumi::errors::{NamedResources, is_protection_error, quoted_urn};
 use crate::tools::pulumi::preview::is_partial_preview_warning;
 use crate::tools::pulumi::stacks::STACK;
 use crate::tools::pulumi::unchecked::{UncheckedUpdates, is_unchecked_warning};
@@ -24,6 +24,10 @@ const COMMANDS: [&str; 8] = [
     "Importing",
 ];
 
+/// The question after a preview, and the replies to "no".
+const PROMPTS: [&str; 3] =
+    ["Do you want to perform this ", "confirmation declined", "error: confirmation declined"];
+
 const TABLE_HEADERS: [[&str; 2]; 3] = [["Type", "Name"], ["URN", "Plan"], ["URN", "Status"]];
 
 #[derive(Default)]
@@ -39,6 +43,10 @@ pub struct TextRun<'t> {
     pub totals: Option<Totals>,
     pub first_error: Option<Span>,
     pub failed: NamedResources,
+    /// The resources that the engine refused to delete or replace.
+    pub protected: NamedResources,
+    /// Whether the CLI has asked whether to perform the operation.
+    pub has_prompt: bool,
     /// The first line that looks like a change and could not be read.
     pub first_damage: Option<Span>,
     /// The first warning that a provider could not preview everything.
@@ -56,6 +64,10 @@ impl TextRun<'_> {
 
     pub fn is_refresh(&self) -> bool {
         matches!(self.command, "Previewing refresh" | "Refreshing")
+    }
+
+    pub fn has_failed(&self) -> bool {
+        self.first_error.is_some() || self.totals.as_ref().is_some_and(|totals| totals.errored > 0)
     }
 
     fn has_steps(&self) -> bool {
@@ -107,6 +119,8 @@ struct RunScanner<'t> {
     shows_details: bool,
     /// The type and name of the resource whose diagnostics are being read.
     diagnosed: Option<(&'t str, &'t str)>,
+    /// The URN in the last error, whose reason can follow on the next line.
+    error_urn: Option<&'t str>,
     /// The keys that the rows of this run list as changed.
     row_keys: BTreeSet<&'t str>,
     failures: FailureDetector,
@@ -146,7 +160,9 @@ pub fn runs<'t>(lines: &'t [LogLine<'t>]) -> Vec<TextRun<'t>> {
 
 impl<'t> RunScanner<'t> {
     fn finish_run(&mut self) {
-        let run = std::mem::take(&mut self.run);
+        let mut run = std::mem::take(&mut self.run);
+        let is_applied = !run.is_preview();
+        run.blocks.iter_mut().chain(&mut run.rows).for_each(|step| step.is_applied = is_applied);
         if !run.is_empty() || run.first_error.is_some() {
             self.finished.push(run);
         }
@@ -178,6 +194,12 @@ impl<'t> RunScanner<'t> {
             "Outputs:" => RunSection::StackOutputs,
             "Diagnostics:" | "Configuration:" | "Policies:" | "Policy Violations:" => RunSection::Diagnostics,
             "Changes:" => RunSection::Other,
+            prompt
+                if PROMPTS.iter().any(|start| prompt.trim_start_matches(['?', ' ']).starts_with(start)) =>
+            {
+                self.run.has_prompt = true;
+                RunSection::Other
+            }
             header if TABLE_HEADERS.iter().any(|words| header.split_whitespace().take(2).eq(*words)) => {
                 if self.run.totals.is_some() {
                     self.finish_run();
@@ -247,7 +269,7 @@ impl<'t> RunScanner<'t> {
             self.run.failed.add(row.r#type, row.name);
         }
         self.section = if row.is_table_row { RunSection::Table } else { RunSection::Other };
-        self.row_keys.extend(&row.changed_keys);
+        self.row_keys.extend(row.keys());
         self.run.rows.push(row);
         true
     }
@@ -309,6 +331,13 @@ impl<'t> RunScanner<'t> {
     /// block starts a block without a header.
     fn read_content(&mut self, line: &'t LogLine<'t>, marked: MarkedLine) {
         let is_error = marked.content.starts_with("error: ") && !marked.content.starts_with("error: \"");
+        if is_error {
+            self.error_urn = quoted_urn(&line.text);
+        }
+        if let Some(urn) = self.error_urn.take_if(|_| is_protection_error(marked.content)) {
+            self.run.protected.add_urn(urn);
+        }
+
         if !self.is_nested(marked) && (is_error || self.failures.is_abort(&line.text)) {
             self.run.first_error.get_or_insert(line.span());
             if let Some((r#type, name)) = self.diagnosed {

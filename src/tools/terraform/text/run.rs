@@ -111,7 +111,8 @@ impl PlanRun {
 
     /// Whether a step has started after a whole plan.
     pub fn is_applying(&self) -> bool {
-        self.summary.is_some() && (self.started != PlanTotals::default() || self.ended != PlanTotals::default())
+        self.summary.is_some()
+            && (self.started != PlanTotals::default() || self.ended != PlanTotals::default())
     }
 
     /// Why changes may be missing.

@@ -18,7 +18,9 @@ const UNSURE_BREAK: &str = "…";
 
 pub fn rejoin(lines: Vec<LogLine<'static>>) -> Vec<LogLine<'static>> {
     let length_of = |line: &LogLine| line.text.trim_end().chars().count();
-    let width = lines.iter().filter(|line| is_plan_line(&line.text)).map(length_of).max().unwrap_or(0);
+    // Only a single word can exceed the width.
+    let can_break = |line: &&LogLine| line.text.trim().contains(' ');
+    let width = lines.iter().filter(can_break).map(length_of).max().unwrap_or(0);
     if width < MIN_WIDTH {
         return lines;
     }
@@ -28,8 +30,10 @@ pub fn rejoin(lines: Vec<LogLine<'static>>) -> Vec<LogLine<'static>> {
         may_be_rest(&line.text) && length_of(previous) + 1 + word.chars().count() > width
     };
     let breaks: Vec<bool> = lines.windows(2).map(|pair| is_rest(&pair[0], &pair[1])).collect();
-    let breaks_at_spaces =
-        lines.iter().zip(&breaks).any(|(line, is_broken)| *is_broken && is_plan_line(&line.text) && length_of(line) < width);
+    let breaks_at_spaces = lines
+        .iter()
+        .zip(&breaks)
+        .any(|(line, is_broken)| *is_broken && is_plan_line(&line.text) && length_of(line) < width);
 
     let mut joined: Vec<LogLine> = Vec::new();
     let mut is_heredoc = false;
@@ -54,10 +58,20 @@ fn is_plan_line(line: &str) -> bool {
 }
 
 fn is_unfinished(line: &str) -> bool {
-    is_plan_line(line) && !matches!(line.trim(), "" | "}")
+    is_plan_line(line) && !matches!(line.trim(), "" | "}") && !line.trim_end().ends_with(['{', '[', ')'])
 }
 
 fn may_be_rest(line: &str) -> bool {
-    let has_own_symbol = ["+ ", "- ", "~ ", "! "].iter().any(|symbol| line.starts_with(symbol)) && is_diff_line(line);
-    !line.is_empty() && !is_plan_line(line) && !has_own_symbol && !is_fence(line) && Landmark::parse(line).is_none()
+    let has_own_symbol =
+        ["+ ", "- ", "~ ", "! "].iter().any(|symbol| line.starts_with(symbol)) && is_diff_line(line);
+    // A row whose indentation was lost, as in `name = …` or `name: …`.
+    let first_word = line.split(' ').next().unwrap_or_default();
+    let is_row = line.starts_with(char::is_alphabetic)
+        && (first_word.ends_with(':') || line[first_word.len()..].trim_start().starts_with("= "));
+    !line.is_empty()
+        && !is_plan_line(line)
+        && !is_row
+        && !has_own_symbol
+        && !is_fence(line)
+        && Landmark::parse(line).is_none()
 }
