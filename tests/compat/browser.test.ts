@@ -124,33 +124,40 @@ const REPLACE = { verdict: { action: "replace" } };
 const YAML = { old: given("old.yaml"), new: given("new.yaml"), rules: given("rules.yaml") };
 const REMOVED_KEY = `old='{"a":1,"b":2}' new='{"a":1}'`;
 
-describe.each(["e588486", "2a6c3e32", "579668c5", "146220ea", "da116776", "566f581c", "ffa9c940"])(
-  "release %s",
-  (release) => {
-    const saved = (name: string) => slotted({ report: fixture(`${release}/${name}-report.json`) });
-    const links: Record<string, string> = JSON.parse(fixture(`${release}/links.json`));
+describe.each([
+  "e588486",
+  "2a6c3e32",
+  "579668c5",
+  "146220ea",
+  "da116776",
+  "566f581c",
+  "ffa9c940",
+  "c15b80ba",
+])("release %s", (release) => {
+  const saved = (name: string) => slotted({ report: fixture(`${release}/${name}-report.json`) });
+  const links: Record<string, string> = JSON.parse(fixture(`${release}/links.json`));
 
-    test.each(Object.entries(links))("link: %s", async (name, fragment) => {
-      const expected = name.startsWith("yaml") ? REPLACE : replaces(name.startsWith("stacks") ? 2 : 1);
-      expect(await linkVerdict(fragment)).toMatchObject(expected);
-    });
+  test.each(Object.entries(links))("link: %s", async (name, fragment) => {
+    const expected = name.startsWith("yaml") ? REPLACE : replaces(name.startsWith("stacks") ? 2 : 1);
+    expect(await linkVerdict(fragment)).toMatchObject(expected);
+  });
 
-    test.each([
-      ["saved stacks report", saved("stacks"), replaces(2)],
-      ["saved text report", saved("text"), { format: "terraform-text" }],
-      ["saved templates report", saved("templates"), { format: "cloudformation-templates" }],
-      ["saved pair report", saved("pair"), REPLACE],
-    ])("element: %s", async (_, body, expected) => {
-      expect(await hostVerdict({ body })).toMatchObject(expected);
-    });
-  },
-);
+  test.each([
+    ["saved stacks report", saved("stacks"), replaces(2)],
+    ["saved text report", saved("text"), { format: "terraform-text" }],
+    ["saved templates report", saved("templates"), { format: "cloudformation-templates" }],
+    ["saved pair report", saved("pair"), REPLACE],
+  ])("element: %s", async (_, body, expected) => {
+    expect(await hostVerdict({ body })).toMatchObject(expected);
+  });
+});
 
 test.each([
   ...["modules", "cdk"].map((name) => `579668c5/${name}`),
   ...["list", "live", "statement", "tables", "unprotect", "component", "upload", "sst"].map(
     (name) => `ffa9c940/${name}`,
   ),
+  ...["live", "statement", "component"].map((name) => `c15b80ba/${name}`),
 ])("element: the saved report %s", async (name) => {
   const report = fixture(`${name}-report.json`);
   expect(await hostVerdict({ body: slotted({ report }) })).toMatchObject({
