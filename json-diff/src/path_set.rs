@@ -1,4 +1,23 @@
 //! A trie of path patterns, for matching a path or finding all matches in a document.
+//!
+//! ```text
+//! patterns  0: env[*].value        trie  root ── env ─┬─ [*] ── value   ends: 0
+//!           1: env[0].value                           └─ [0] ── value   ends: 1
+//!
+//! env[0].value  matches 1, then 0
+//! env[1].value  matches 0
+//! ```
+//!
+//! Because of wildcards, a path can be at several nodes of the trie at once. Those nodes are its `Level`: after `env[0]`, both
+//! `[0]` and `[*]`. A caller starts at `Patterns::root`, calls `next` for each step, and reads the matching IDs from `ending_at`.
+//! An empty level means that no pattern matches the path or anything below it.
+//!
+//! `PatternSet` runs that loop for a whole path, and answers whether a pattern matches the path (`end_at`), an ancestor
+//! (`surround`), either of those (`cover`), a descendant (`lead_inside`), or any of the three (`meet`). `reach` runs it over a
+//! document, and descends only where a pattern continues.
+//!
+//! Invariants: a level lists its nodes most specific first, because rules take their precedence from that order. Every node leads
+//! to the end of a pattern, so `meet` can treat a nonempty level as a match.
 
 use crate::json::{Document, NodeId, NodeKind};
 use crate::path::{Literal, Path, Step, is_hidden_parent, is_like};

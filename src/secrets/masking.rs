@@ -1,4 +1,27 @@
 //! Prepares values for display, redacting those that are or may be sensitive.
+//!
+//! ```text
+//! attribute         old and new value                      shown as                                    reason
+//! password, marked  "tiger-4711"                           nothing                                     Declared
+//!                   "tiger-4712"                           nothing
+//! url, not marked   "postgres://app:s3cr3t-One@db1/shop"   "postgres://app:(secret)@db1/shop"          Guessed
+//!                   "postgres://app:s3cr3t-Two@db1/shop"   "postgres://app:(changed secret)@db1/shop"
+//! ```
+//!
+//! Unless the user revealed the path, `Masking::shown` decides for both values of a site together:
+//!
+//! 1. `whole_reason` asks whether the input or a rule marks the site or a part of it, or whether its path is undisplayed. If so,
+//!    no text is shown.
+//! 2. Otherwise, `content_reason` searches the values for copies of known secrets (`SecretTexts`) and for credentials. What
+//!    counts as a credential depends on the `NameKind`, which `kind_of` derives from the names on the path.
+//! 3. `redacted` replaces only the matches, so that the rest stays readable. It falls back to no text if nothing readable
+//!    remains, or if two different values would look the same.
+//!
+//! `shown_at` does the same for one value without a difference.
+//!
+//! Invariants: a reason on one side covers both, because the other may hold the same secret in plain text. Redaction changes no
+//! gate, count or group, so diagnoses must use `is_of_secret` and not `reason`, which depends on the secrets in the rest of the
+//! plan.
 
 use super::addresses::HIDDEN;
 use super::texts::SecretTexts;

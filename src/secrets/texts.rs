@@ -1,5 +1,27 @@
-//! Detects copies of sensitive values, because tools mark only some of them. Matches verbatim, JSON-escaped,
-//! percent-encoded, Base64 and trimmed copies.
+//! Detects copies of sensitive values, because tools mark only some of them.
+//!
+//! Matches verbatim, JSON-escaped, percent-encoded, Base64 and trimmed copies. If a plan marks the password `correct horse`:
+//!
+//! ```text
+//! login correct horse        ->  login (secret)
+//! /q/correct%20horse/x       ->  /q/(secret)/x
+//! echo Y29ycmVjdCBob3JzZQ==  ->  echo (secret)==
+//! Correct Horse              ->  not a copy
+//! ```
+//!
+//! Some encodings are applied to the secret, and the others are undone in the text that is searched:
+//!
+//! 1. The `add` methods collect marked values and likely credentials. `add_spellings` stores each as written, trimmed, and in
+//!    Base64 at all three byte offsets. A `SecretSpelling` records whether it is marked and whether it is encoded.
+//! 2. `parts` decodes the searched text: JSON escapes in up to `LEVELS` levels, each also without percent escapes or line breaks.
+//!    A `DecodedText` maps its offsets back to the original.
+//! 3. At each offset, `beginning` consults the `prefixes` filter, and then finds the longest secret in the sorted `texts`.
+//!
+//! `reason_in` says whether a value contains a copy, and `copies` locates them. Short secrets cause false positives: one under
+//! `PART` bytes matches only a whole value or word, and one under `WHOLE` bytes is not recorded.
+//!
+//! Invariants: every spelling is added through `insert`, or the filter would skip its copies. Ranges refer to the original text,
+//! so that a placeholder replaces the copy with all its escapes.
 
 use super::addresses::{DisplayNames, HIDDEN};
 use super::state::state_secrets;

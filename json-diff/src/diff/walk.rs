@@ -1,4 +1,27 @@
 //! Traverses both documents together, skipping equal subtrees.
+//!
+//! ```text
+//! old  {"tags": {"a": 1}, "size": 1.0, "ports": [80, 443],  "zone": "a"}
+//! new  {"tags": {"a": 1}, "size": 1,   "ports": [80, 8443], "name": "web"}
+//!
+//! sites      update ports[1], delete zone, add name
+//! unchanged  2 (tags, ports[0])
+//! spelling   1 (size)
+//! ```
+//!
+//! `find` starts with the two roots as an `OpenPair`: two values that are not yet known to be equal. `Walk` keeps such pairs on a
+//! stack instead of recursing, and `look_into` handles one at a time:
+//!
+//! 1. `map` pairs members by key. `list` pairs elements by position, and with `ListMode::Shifts` pairs them again by content if
+//!    they may have shifted. Lists with hidden elements are paired as the plan text printed them.
+//! 2. `one` makes a site of a child that only one side has. `both` compares the bytes of a shared child, and skips it if they are
+//!    identical, as for `tags`. Otherwise the child is opened, and `same_until` records the prefix that need not be compared
+//!    again.
+//! 3. `leaf` compares scalars by value, so `1.0` equals `1`.
+//! 4. `leave_special` collapses the sites inside a Pulumi special value, such as a secret, into one.
+//!
+//! Invariants: the walk is linear in the input size, however deep the nesting. Identical bytes prove equality only if they
+//! contain nothing opaque (`has_opaque`): two unknown values, or two `"[secret]"` placeholders, are still a site.
 
 use super::content_pairing::PairedElement;
 use super::document_pairs::PathId;

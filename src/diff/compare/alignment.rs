@@ -1,5 +1,26 @@
-//! Aligns two lists by equal values or inferred keys. The alignment is used in explanations and does not
-//! affect the verdict.
+//! Aligns two lists by equal values or inferred keys.
+//!
+//! ```text
+//! old  [{"name": "a"}, {"name": "b"}, {"name": "c", "ttl": 1}]
+//! new  [{"name": "c", "ttl": 2}, {"name": "a"}, {"name": "b"}, {"name": "d"}]
+//!
+//! by position  six differences
+//! aligned      by name: "c" moved from index 2 to 0 and its ttl changed, and "d" was added
+//! ```
+//!
+//! `list_alignment` first rejects lists that must keep their indexes, such as those with hidden members. Elements that are
+//! identical at the same index stay paired. `ListPair::alignment` matches the others, the *differing* elements:
+//!
+//! 1. `key_candidates` tries the members of the first differing element as keys, singly and then in pairs. A key must be present
+//!    and unique on both sides.
+//! 2. `best` picks the key that pairs the most equal elements. A conventional key (`is_usual`), such as `name`, needs only one
+//!    pair. With any other key, at least half of the pairs must be equal.
+//! 3. Without a key, `by_text` pairs elements whose canonical forms are equal.
+//! 4. The result is `None` unless an element changes its index, and the alignment has a key or leaves fewer elements unmatched.
+//!
+//! `ListAlignment::moved` then separates moves from shifts by a longest increasing subsequence: `"a"` and `"b"` only shift.
+//!
+//! Invariant: the alignment is a guess. It is used in explanations and does not affect the verdict.
 
 use super::canonical::{self, canonical_text, key_of};
 use super::differences::Differences;

@@ -1,4 +1,27 @@
 //! Classified differences, and the arena that stores their paths, documents and resolved rules.
+//!
+//! ```text
+//! rules  port: integer, policy: json
+//! old    {"port": "80", "policy": "{\"ttl\": 1}"}
+//! new    {"port": 80,   "policy": "{\"ttl\":2}"}
+//!
+//! all    port        Same(Rule)   in the input documents, PairId::MAIN
+//!        policy.ttl  Different    in a second pair, decoded from the two strings
+//! ```
+//!
+//! A `Difference` holds no values, only a site and its classification. The site's `PathId` is the key to the rest: `paths` has
+//! its nodes, `pair_at` its documents, and `rule_state` its rules. Sibling modules add the methods that fill the arena:
+//!
+//! 1. `classify_found` takes the walk's sites, `port` and `policy`. `plain` classifies each without normalizers: by `exclusion`
+//!    if an option, a scope keyword or Pulumi metadata excludes it, and otherwise by `equality`.
+//! 2. Where a normalizer applies, it gets both sides from `normal_value`. That settles `port`.
+//! 3. If the results are containers, as for `policy`, `inner_pair` stores their documents and `add_inner_path` continues the path
+//!    into them. The sites inside are then found and classified in the same way.
+//!
+//! To try a comparison without keeping it, use `mark` and `rewind`, or `trial` for a separate arena with one site.
+//!
+//! Invariants: every path has resolved rules, so `resolve_new_paths` must follow any addition to `paths`. `rewind` discards
+//! everything added since its mark, so an ID from after the mark must not be kept.
 
 use super::equality::{compare, of_one_side};
 use super::option_paths::OptionPaths;

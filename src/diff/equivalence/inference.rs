@@ -1,4 +1,26 @@
 //! Formats that a value identifies by itself, whichever attribute holds it.
+//!
+//! ```text
+//! attribute  old    new       evidence
+//! timeout    "90s"  "1m30s"   "Both are the same duration."
+//! name       "90s"  "1m30s"   none: a name is stored verbatim
+//! tags.ttl   "90s"  "1m30s"   none: so is everything in tags
+//! rule_id    "90s"  "1m30s"   none: an ID is parsed only as a reference to a resource
+//! ```
+//!
+//! `matcher` calls this module for two strings that differ:
+//!
+//! 1. `is_verbatim` rules out attributes whose names suggest that nothing parses them. The names are folded (`fold_name`), so the
+//!    tables list `user_labels` and `userLabels` as `userlabels`.
+//! 2. `string_format` selects each `StringFormat` that `recognizes` both strings, from `VALUE_FORMATS` and `REFERENCE_FORMATS`.
+//!    That test can be loose: any string that ends in `s` may be a duration.
+//! 3. `are_equal_as` applies the format's normalizer. The first format that equates the strings supplies the reason.
+//!
+//! Most other functions are guards of the same kind for JSON (`is_never_json`), lists (`is_positional`, `repeats_name`) and YAML
+//! (`is_ambiguous_yaml`).
+//!
+//! Invariant: evidence comes from the values, and an attribute's name can only withhold it. The assessment relies on that: it
+//! rejects most real changes with an empty list of names, before it builds their paths.
 
 use crate::normalize::{self, NormalPair, NormalValue};
 use crate::providers::quirks::fold_name;

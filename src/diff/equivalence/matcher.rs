@@ -1,4 +1,25 @@
 //! Compares two values recursively. They are equivalent only if there is evidence for every difference between them.
+//!
+//! ```text
+//! old                    new                        result
+//! "80"                   80                         TypeMismatch
+//! "{\"a\":1,\"b\":2}"    "{\"b\": 2, \"a\": 1}"     Likely: "Both are the same JSON document."
+//! "{\"a\":1,\"b\":2}"    "{\"b\":\"2\",\"a\":1}"    None: types matter inside an embedded document
+//! ```
+//!
+//! `Matcher::values` judges one pair of values. `names` is the path to it, without list indexes.
+//!
+//! 1. Identical values need no evidence. If the knowledge base says that this kind of difference `matters` here, the search ends.
+//! 2. `by_shape` looks for evidence in the values themselves. `scalars` accepts a lossless type mismatch or a format that
+//!    `inference` recognizes. `json_documents` parses JSON strings, and `containers` calls `values` for each member or element.
+//! 3. Failing that, `is_explained_by` tries each knowledge base fact about the attribute, such as its normalizers.
+//! 4. `Equivalence::and` combines the results for the children. The weakest wins, and one child without evidence fails the whole.
+//!
+//! `ValueOrigin` limits step 2: string formats do not count in a sensitive value, and neither formats nor type mismatches count
+//! in an embedded document.
+//!
+//! Invariant: doubt yields `None`, which means "no evidence" and not "different". That includes an exceeded limit, and an unknown
+//! value, secret or asset in a container that differs. A false equivalence would report a real change as spurious.
 
 use super::hints::removed_strings;
 use super::inference;

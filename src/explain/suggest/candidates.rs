@@ -1,4 +1,28 @@
 //! Candidate normalizers and their preconditions, least permissive first.
+//!
+//! ```text
+//! old "Example.com", new "example.com"
+//!
+//! candidate         precondition   outcome
+//! integer           TextAndNumber  does not fit, so it is not tried
+//! trim              SameLetters    fits, but the values still differ
+//! case-insensitive  SameLetters    fits and resolves the difference: suggested as likely, if "the value is case-insensitive"
+//! dns-name          SameLetters    not reached
+//! ```
+//!
+//! Each `CandidateWord` in `CANDIDATES` has a keyword, a precondition (`Fits`) and a grade. Unless the grade is `Certain`,
+//! `same_if` states what the user must confirm. `try_candidates`, in `trial`, goes through the table in order:
+//!
+//! 1. `CandidateSite::fits` tests the precondition, mostly on types and bytes, without running the normalizer. `is_about` also
+//!    requires one of the candidate's `topics`, if it has any, in the path, the values or the resource type.
+//! 2. `trial` compares the values under the keyword. The first candidate that resolves the difference is suggested. For a secret,
+//!    it must also be `Certain` or `is_safe_for_secrets`.
+//!
+//! A precondition saves time, but also excludes values that a keyword would wrongly equate, such as `100m` and `100M`.
+//!
+//! Invariant: the order of the table is the order of preference. Put a new candidate before every more permissive one that can
+//! resolve the same difference, or it will not be suggested. Fitting alone never makes a suggestion: each is verified by a
+//! comparison.
 
 use crate::diff::decide::{NewIs, PlanMetadata, SiteContext};
 use crate::diff::equivalence::is_lossless_number;

@@ -1,4 +1,27 @@
 //! Analyzes one resource of a plan: its assessed differences, and the causes of its action among them.
+//!
+//! ```text
+//! aws_subnet.a is replaced, and so is aws_vpc.main, to which its vpc_id refers
+//!
+//! differences  id        "subnet-1" -> unknown   a consequence of the replacement
+//!              vpc_id    "vpc-1" -> unknown      forces replacement
+//!              tags.env  "dev" -> "prod"         real, but would only update the subnet
+//! attributes   vpc_id, with the source aws_vpc.main and the diagnosis Unknown
+//! ```
+//!
+//! `analysis` runs `analyze` on first use and caches the `ResourceAnalysis`. The steps are:
+//!
+//! 1. `assess_differences` judges whether each difference is real, from this resource alone.
+//! 2. `causal_differences` selects those that are responsible for the action. `with_evidence` turns each into a
+//!    `CausalAttribute`, with evidence from drift and prior inputs.
+//! 3. `find_sources` links each attribute to the changing resources that supply its new value.
+//! 4. For an update or replacement that has not happened yet, `diagnose` says why each attribute differs, and looks for another
+//!    resource that manages it.
+//! 5. That evidence may revise an assessment (`CausalAttribute::revised`, `shared_doubt`). The grouping keys and the security
+//!    review are computed from the revised differences.
+//!
+//! Invariant: this is the last step that can revise an assessment, and a revision goes into both `attributes` and `differences`.
+//! Findings, reasons and advice are derived from those two, and would otherwise contradict each other.
 
 use super::analyzed::{CausalAttribute, Diagnosis, OtherOwner, ResourceAnalysis};
 use super::causal::causal_differences;

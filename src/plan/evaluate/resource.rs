@@ -1,4 +1,27 @@
 //! Evaluates one resource from its values, rules and plan metadata.
+//!
+//! ```text
+//! plan     replace aws_subnet.a, forced by vpc_id
+//! before   {"id": "subnet-1", "vpc_id": "vpc-1"}
+//! after    both values are unknown, and only vpc_id is configured
+//!
+//! effects                         happens  verdict
+//! none                            replace  possible replacement, because of vpc_id
+//! unchanged_dependencies: vpc_id  replace  no-op
+//! ```
+//!
+//! `decide` adapts a `ResourceChange` to the comparison of two documents:
+//!
+//! 1. `documents` parses both sides from their spans in the plan, and marks the unknown and elided values in them.
+//! 2. `plan_metadata` collects what the values do not say: the stated action, the replace paths, the sensitive paths and the
+//!    `DependencyEffects`. It also lists the `consequences`: `id` is unknown only because something else changes the resource.
+//! 3. `ResourceDecision` compares the documents under the rules, and the result is wrapped in a `ReviewedResource`.
+//!
+//! The plan retains only a `ResourceOutcome`, to which `described` adds the address and `happens`, the action that the tool will
+//! take. If the values cannot be parsed, `unreadable` assumes that action as the worst case.
+//!
+//! Invariants: rules and effects change the verdict, never the action in `happens`. `decide` runs again whenever the effects
+//! change or a report needs the findings, so it must return the same result for the same arguments.
 
 use super::certainty::certainty;
 use super::listed_state::listed_state;

@@ -1,4 +1,24 @@
 //! The plan's dependency graph, used to propagate outcomes and to find the root of a cascade.
+//!
+//! ```text
+//! replaced resource  forced by                                     parent        root
+//! aws_vpc.main       cidr_block, which was edited                  none          itself
+//! aws_subnet.a       vpc_id = aws_vpc.main.id, which is unknown    aws_vpc.main  aws_vpc.main
+//! aws_instance.web   subnet_id = aws_subnet.a.id, also unknown     aws_subnet.a  aws_vpc.main
+//! ```
+//!
+//! A `Dependency` names a resource, not an instance. `DependencyGraph::new` links it to each instance that it may select, up to
+//! `LINKED`. The graph holds no outcomes: queries take the current ones as `PlanOutcomes`. It answers two questions:
+//!
+//! - What do the dependencies' verdicts mean for a resource? If a rule ignores `cidr_block`, the VPC's verdict is a no-op.
+//!   `effects_on` then lists `vpc_id` as unchanged, provided that its old value came from the VPC (`keeps_value`). `fixpoint`
+//!   evaluates the subnet again with those `DependencyEffects`, and then the instance, so all three verdicts become no-ops.
+//! - Which resource causes a change? `upstream_of` picks one parent: the source of a responsible property's new value
+//!   (`nearest_source`), or a replaced dependency if no property is responsible (`nearest_replaced`). `nearness` breaks ties.
+//!   `roots` follows the `parents` to the end of each chain, and `caused_by` describes that root.
+//!
+//! Invariant: a property counts as unchanged only if everything that it refers to is known to stay unchanged. An untraced value
+//! (`open_references`) or a changing instance beyond the limit (`has_more`) rules that out.
 
 use super::ids::{HeldId, OldIds};
 use crate::diff::decide::{UPSTREAM_REASONS, Upstream};

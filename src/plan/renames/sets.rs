@@ -1,4 +1,27 @@
 //! Keeps the pairs that the simulation supports, and groups them by the edit that they answer.
+//!
+//! ```text
+//! pairs      module.vpc.aws_vpc.main  ->  module.network.aws_vpc.main
+//!            module.vpc.aws_subnet.a  ->  module.network.aws_subnet.a
+//! dependent  aws_instance.web, replaced because its subnet_id is unknown
+//!
+//! result     one MoveSet with two members and one move, module.vpc -> module.network, which avoids 3 destructive changes
+//! ```
+//!
+//! A *pair* is an old object and the slot that `search` matched it with. A pair with a `doubt` is only a *candidate*. `decide`
+//! runs:
+//!
+//! 1. `add_doubts` marks the pairs that the tool would reject. `best_case` simulates all pairs optimistically.
+//! 2. The pairs without a doubt are `recommended`. `predicted` simulates only those, pessimistically.
+//! 3. `settle` widens each rename that keeps its object to its whole module or resource, where possible. Any other pair moves
+//!    along with its module, becomes a candidate or is dropped.
+//! 4. `groups` collects the pairs with the same `edit_of`, and merges an edit into that of a parent which it `follows`.
+//!    `build_set` turns each group into a `MoveSet`.
+//! 5. `credit_kept_slots` gives each kept slot a `Credit`: the set that moves its object or, as for the instance, that of a
+//!    parent.
+//!
+//! Invariants: only `predicted` may count toward `avoids`, so a set promises no more than the recommended moves achieve in the
+//! worst case. Each saved object counts for one set, even if it needs the moves of several (`is_joint`).
 
 use super::blocks::{Blocks, differing_modules};
 use super::decision::{MoveEffect, MoveKind, MoveSet, Moves};

@@ -1,5 +1,26 @@
-//! Resolves each property's references to resources, through variables, modules and outputs (upstream:
-//! `internal/command/jsonconfig`).
+//! Resolves each property's references to resources, through variables, modules and outputs.
+//!
+//! The input is the `configuration` of a JSON plan (upstream: `internal/command/jsonconfig`), which lists the references in each
+//! expression, but not the expression itself. For `aws_subnet.a` in `module "net" { vpc = aws_vpc.main.id }`:
+//!
+//! ```text
+//! property                          configured  result
+//! vpc_id = var.vpc                  yes         a Dependency on aws_vpc.main, with the attribute id
+//! cidr_block = local.cidr           yes         in open_references: plans omit local values, so it is untraced
+//! availability_zone = "eu-west-1a"  no          none: a constant cannot be unknown
+//! ```
+//!
+//! 1. `add_module` visits each module call once, whatever its instances, and builds a `ConfiguredResource` for each resource in
+//!    it.
+//! 2. `configured` passes each property's references to `follow`. A `var.` reference continues at the argument in the calling
+//!    module, and a `module.` reference at the output in the called one (`follow_outputs`).
+//! 3. At a resource, `resource_dependency` records its address without instance keys, and a `WantedInstance` for each part of it:
+//!    a literal key, the referrer's own module instance, or any. The dependency graph resolves those to instances.
+//! 4. `add_meta_dependencies` adds the resources that only `for_each`, `count` or `depends_on` references.
+//!
+//! Invariant: a reference that cannot be followed to its end, including one beyond `MAX_DEPTH` or `MAX_FOLLOWED`, puts its
+//! property in `open_references`. Later stages take the dependencies of any other property to be complete, and may conclude that
+//! it is unchanged.
 
 use super::module::{Module, references, references_of};
 use super::origins::{awaited, depends_on, inputs, traces};

@@ -1,4 +1,25 @@
 //! Joins the old-to-new and remote-to-new differences by path.
+//!
+//! ```text
+//! path   old   new   remote      is_local  is_drift
+//! size   1     2     1           yes       yes
+//! tier   "a"   "a"   "b"         no        yes
+//! ports  [80]  [80]  [80, 443]   no        yes
+//! ```
+//!
+//! Each row is a `JoinedDifference`, to which `policy` assigns an action. `is_drift` only means that remote differs from new, so
+//! it also holds for an edit that is not applied yet, such as `size`. `is_recorded` says whether remote still equals old.
+//!
+//! 1. `differences` reduces each two-way comparison to one `PathDifference` per path. `path_difference` moves a difference up to
+//!    the string or secret that contains it, and `up_to_list` to a list whose length differs: `ports[1]` becomes `ports`. If
+//!    several arrive at one path, the strongest by `rank` wins.
+//! 2. `join` pairs the two results by path: local changes first, then drift alone.
+//! 3. `ThreeDocuments::joined` looks up the value that neither comparison supplied, and compares it with the new one. A path that
+//!    is missing from one comparison may still differ there, because the difference can be recorded above or below it.
+//!
+//! `at_path` is the variant for a plan that lists its changes, where the documents hold one change whose path is already known.
+//!
+//! Invariants: both comparisons use the same rules and the same new values, and `join` returns each path once.
 
 use crate::diff::compare::{Difference, Differences, canonical_text, compare};
 use crate::normalize;
