@@ -488,7 +488,7 @@ pub fn is_value_of_secret(r#type: &str, attribute: &str) -> bool {
 }
 
 /// The attribute that is marked only because the provider marks every such value: that of an unencrypted parameter with no sign of a
-/// secret in its name or value. It stays hidden, but its copies do not. A secret that is passed to it is known from its own mark.
+/// secret in its name or value. It stays redacted, but its copies do not. A secret that is passed to it is known from its own mark.
 pub fn plain_attribute(r#type: &str, attributes: Cursor) -> Option<&'static str> {
     let plain_types = ATTRIBUTES.plain_parameters.get(r#type)?;
     let (name, value) = (attributes.text_of("name")?, attributes.text_of("value")?);

@@ -110,19 +110,19 @@ export const PREVIEWS = {
       "The serialized code of the dynamic provider changed, as it does after an edit or an SDK upgrade.",
     text: "If the update returns after `pulumi up`, look for a captured value or path that differs between runs.",
   }),
-  HiddenUpdate: ({ properties }) => {
+  ValuelessUpdate: ({ properties }) => {
     const isNamed = properties.length > 0 && properties.length <= MAX_REPEATED;
     return {
       text: `Run ${DETAILS} to see the values${isNamed ? ` of ${namesIn(properties)}` : ""}.`,
       more: "If the update returns after `pulumi up`, set the values that the state has, or upgrade the provider.",
     };
   },
-  HiddenCause: () => ({
+  ValuelessCause: () => ({
     reading: "The input does not show what forces the replacement.",
     text: `Look for ${REASONS}.`,
     more: "If the name gets a new random suffix, that is usually only a result.",
   }),
-  HiddenValues: ({ properties }, { grade }) => {
+  ValuelessChanges: ({ properties }, { grade }) => {
     const names = namesIn(properties);
     const seeValues = { text: `Run ${DETAILS} to see the values.`, more: MAY_BE_UNKNOWN };
     if (grade === "certain")

@@ -33,8 +33,8 @@ export function hidingMember(value: unknown): string | undefined {
   if (typeof Reflect.get(value, "toJSON") === "function")
     return TRANSPARENT.test(Object.prototype.toString.call(value)) ? undefined : "toJSON";
   const own = Array.isArray(value) ? [] : getterNames(value);
-  const hidden = own.find((name) => !Object.prototype.propertyIsEnumerable.call(value, name));
-  if (hidden !== undefined) return hidden;
+  const nonEnumerable = own.find((name) => !Object.prototype.propertyIsEnumerable.call(value, name));
+  if (nonEnumerable !== undefined) return nonEnumerable;
   // The last prototype is some realm's Object.prototype.
   for (
     let owner = Object.getPrototypeOf(value);

@@ -116,11 +116,11 @@ function matchLines(
 function reasonLines({ message, diagnostics }: GateReason, names: DocumentNames): string[] {
   if (diagnostics.length === 0) return [`error: ${message}`];
   const lines = diagnostics.slice(0, MAX_LISTED).map((each) => diagnosticText(each, names));
-  const hidden = diagnostics.length - lines.length;
+  const omitted = diagnostics.length - lines.length;
   return [
     `error: ${message.replace(/\.$/, ":")}`,
     ...lines,
-    ...(hidden > 0 ? [`${hidden} more not shown.`] : []),
+    ...(omitted > 0 ? [`${omitted} more not shown.`] : []),
   ];
 }
 

@@ -27,7 +27,7 @@ export interface Forecast {
   /** With `outputs(New, Old)` as the state. */
   afterOutputs: PredictedDiff;
   /** The properties whose values the documents hide, so that neither result covers them. */
-  hidden: string[];
+  masked: string[];
   /** Whether New has inputs that Old lacks, which `outputs()` copies into the state. */
   hasUnreturned: boolean;
   /** Whether Old has any key of New. Otherwise, the state holds only copies of the inputs. */
@@ -86,7 +86,7 @@ export function forecastOf(rules: RuleSet | string | Uint8Array, comparison: Com
       after.changes.filter((finding) => !isMadeUpFor(finding)),
       wrapper,
     ),
-    hidden: propertiesOf(existing.masked, wrapper),
+    masked: propertiesOf(existing.masked, wrapper),
     hasUnreturned: unruled.some(({ kind }) => kind !== "delete"),
     sharesKeys: keys.some(({ isInOld, isInNew }) => isInOld && isInNew),
     hasWriteOnly: hasKeyword("write-only"),

@@ -102,8 +102,10 @@ class Planner {
     const equality = (taken ?? []).filter((term) => !(isOrder(term) && further.some(needsPositions)));
 
     // A string that is not decoded hides the costs inside it.
-    const hidden = left.some(isEmbedding) ? further.filter(({ rule }) => rule.terms.some(forcesReplace)) : [];
-    for (const { rule } of hidden) this.#omit(rule, rule.terms.filter(forcesReplace), WIDENED);
+    const embedded = left.some(isEmbedding)
+      ? further.filter(({ rule }) => rule.terms.some(forcesReplace))
+      : [];
+    for (const { rule } of embedded) this.#omit(rule, rule.terms.filter(forcesReplace), WIDENED);
     const cost = this.#costOf(here);
 
     // `increase-only` and `decrease-only` need values that generated code can order.
@@ -131,7 +133,7 @@ class Planner {
       new Map(steps.map((step) => [nameOf(step), childAt(step) as RuleNode]));
 
     return {
-      cost: hidden.length + unordered.length > 0 ? "immutable" : cost,
+      cost: embedded.length + unordered.length > 0 ? "immutable" : cost,
       flags: this.#flagsOf(here, reached),
       scope: scope.taken,
       equality,

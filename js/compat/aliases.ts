@@ -114,12 +114,12 @@ function aliasPairResource(resource: Resource): Resource {
   Object.assign(resource, {
     raw: resource.plain,
     stated: resource.happens,
-    affects: Object.defineProperties([], hidden(resource.affects)),
+    affects: Object.defineProperties([], nonEnumerable(resource.affects)),
   });
   return Object.defineProperty(resource, "proposed", { enumerable: true, get: () => resource.suggested });
 }
 
-function hidden(fields: object): PropertyDescriptorMap {
+function nonEnumerable(fields: object): PropertyDescriptorMap {
   return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, { value }]));
 }
 

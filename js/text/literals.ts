@@ -1,7 +1,7 @@
 // Writes JSON values as literals of each tool's language. Input is always escaped, never emitted as code.
 
 import { type JsonTree, jsonTree, tokenize } from "./json-tree.js";
-import { HIDDEN } from "./strings.js";
+import { INVISIBLE } from "./strings.js";
 
 /** The literal syntax of a language. */
 export interface Syntax {
@@ -24,7 +24,7 @@ export const PULUMI_KEYS = ["__defaults", "__internal"];
 /** Quotes a string with escapes common to all languages, including for invisible and bidirectional characters. */
 function quoted(text: string, long = longEscape): string {
   const known = JSON.stringify(text).replace(/\\./g, (mark) => KNOWN[mark] ?? mark);
-  return known.replace(HIDDEN, (character) =>
+  return known.replace(INVISIBLE, (character) =>
     character.length > 1 ? long(character) : escaped(character, 4, "u"),
   );
 }

@@ -10,8 +10,8 @@ const MAX_NAMES = 6;
 export const code = (text: string | null): string => `\`${(text ?? "").replaceAll("`", "\\u0060")}\``;
 
 export function codeList(names: readonly string[]): string {
-  const hidden = names.length - MAX_NAMES;
-  return joined([...names.slice(0, MAX_NAMES).map(code), ...(hidden > 0 ? [`${hidden} more`] : [])]);
+  const omitted = names.length - MAX_NAMES;
+  return joined([...names.slice(0, MAX_NAMES).map(code), ...(omitted > 0 ? [`${omitted} more`] : [])]);
 }
 
 export const sentences = (...parts: (string | false | null | undefined)[]): string =>

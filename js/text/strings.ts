@@ -1,11 +1,11 @@
 // String helpers for messages and untrusted text.
 
 /** Control, format and unassigned characters, and whitespace other than a space. */
-export const HIDDEN = /[\p{C}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]|(?! )\p{Zs}/gu;
+export const INVISIBLE = /[\p{C}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]|(?! )\p{Zs}/gu;
 
 /** Replaces invisible and bidirectional control characters with their code points, such as `U+202E`. */
 export function withNamedCharacters(text: string): string {
-  return text.replace(HIDDEN, codePoint);
+  return text.replace(INVISIBLE, codePoint);
 }
 
 /** Formats a character as `U+XXXX`. */

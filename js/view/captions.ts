@@ -92,8 +92,8 @@ export function contextCaptions({ context = [] }: AttributeView, next: Attribute
 export const nameCaption = ({ objectName }: ResourceHeading): string =>
   objectName === undefined ? "" : JSON.stringify(objectName);
 
-export const hiddenCaption = ({ hidden }: Pick<ChangeView, "hidden">): string =>
-  hidden.length === 0 ? "" : `(hidden attributes: ${hidden.map(({ text }) => text).join(", ")})`;
+export const foldedCaption = ({ folded }: Pick<ChangeView, "folded">): string =>
+  folded.length === 0 ? "" : `(hidden attributes: ${folded.map(({ text }) => text).join(", ")})`;
 
 /** The name with all that identifies the resource: `AWS::SQS::Queue Tickets/Backlog [TicketsBacklog5C1D77E0]`. */
 export const fullName = ({ type, name, logicalId }: ResourceHeading): string =>

@@ -64,9 +64,9 @@ situations! {
     // rules/previews.rs
     Respelled { keys: Vec<AddressMove> } => Rename,
     ProviderCode {} => Inspect,
-    HiddenUpdate { properties: Vec<FixedProperty> } => Inspect,
-    HiddenCause {} => Inspect,
-    HiddenValues { properties: Vec<FixedProperty> } => Inspect,
+    ValuelessUpdate { properties: Vec<FixedProperty> } => Inspect,
+    ValuelessCause {} => Inspect,
+    ValuelessChanges { properties: Vec<FixedProperty> } => Inspect,
 
     // rules/owners.rs
     OtherOwner { owner: String, properties: Vec<FixedProperty>, remedy: Option<String>, can_ignore: bool } => Yield,

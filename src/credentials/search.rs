@@ -9,7 +9,7 @@ use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
 use json_diff::pulumi_value;
 use std::ops::Range;
 
-/// The nesting limit for embedded documents. Deeper ones are hidden.
+/// The nesting limit for embedded documents. Deeper ones are redacted.
 const MAX_DEPTH: u32 = 8;
 
 /// Shorter words are not decoded as Base64.

@@ -5,7 +5,7 @@
 
 use super::generated::{MIN_TOKEN, generated_words};
 use super::urls::url_passwords;
-use super::yaml_block::{QUOTES, describes_secret, hidden_parts};
+use super::yaml_block::{QUOTES, describes_secret, redacted_parts};
 use crate::secret_names::{
     NameKind, is_reference, is_secret_data, is_secure_type, is_variable_name, is_variable_value,
 };
@@ -18,7 +18,7 @@ const MAX_NAME: usize = 128;
 /// Shorter values are settings, such as `~`.
 const MIN_VALUE: usize = 4;
 
-/// A text with more suspicious names is hidden whole, which keeps the search linear.
+/// A text with more suspicious names is redacted whole, which keeps the search linear.
 const MAX_CANDIDATES: usize = 256;
 
 /// The starts of access tokens that identify themselves.
@@ -83,7 +83,7 @@ pub fn credentials(text: &str) -> Vec<FoundCredential> {
         let Some(value) = scanner.value_of(assignment, kind) else { continue };
         let is_yaml_block = assignment.separator == Separator::Colon && value.start > assignment.line.end;
         if is_yaml_block && kind.is_mechanism() {
-            let parts = hidden_parts(text, assignment.line.end + 1..value.end);
+            let parts = redacted_parts(text, assignment.line.end + 1..value.end);
             found.extend(parts.into_iter().map(|part| (part, NameKind::Related)));
         } else {
             found.push((value, kind));
@@ -704,7 +704,7 @@ mod tests {
     ];
 
     #[test]
-    fn credentials_are_hidden_whole() {
+    fn credentials_are_redacted_whole() {
         let is_right = |text: &str| !shown(text).contains('X') || !shown(text).contains("XX");
         let keeps = |text: &str| shown(text).matches("keep").count() == text.matches("keep").count();
         let wrong = CREDENTIALS.iter().filter(|text| !is_right(text) || !keeps(text));

@@ -1,7 +1,7 @@
 //! Separates the settings from the possible credentials in the YAML block below a secret's name.
 //!
-//! Most such blocks are hidden whole, unless they only describe the secret. Below a mechanism such as `externalSecrets`, a line that is
-//! plainly a named setting stays readable. Any other is hidden, with the lines that belong to it.
+//! Most such blocks are redacted whole, unless they only describe the secret. Below a mechanism such as `externalSecrets`, a line that is
+//! plainly a named setting stays readable. Any other is redacted, with the lines that belong to it.
 
 use crate::secret_names::{NameKind, is_reference};
 use std::ops::Range;
@@ -78,15 +78,15 @@ impl<'t> NamedValue<'t> {
 }
 
 /// Locates the parts of a mechanism's block that may be credentials.
-pub fn hidden_parts(text: &str, block: Range<usize>) -> Vec<Range<usize>> {
+pub fn redacted_parts(text: &str, block: Range<usize>) -> Vec<Range<usize>> {
     let lines = block_lines(text, block);
-    let mut hidden = Vec::new();
+    let mut redacted = Vec::new();
 
     let mut remaining = &lines[..];
     while let [line, following @ ..] = remaining {
         remaining = following;
         if line.is_comment() {
-            hidden.push(line.start..line.end());
+            redacted.push(line.start..line.end());
             continue;
         }
 
@@ -96,7 +96,7 @@ pub fn hidden_parts(text: &str, block: Range<usize>) -> Vec<Range<usize>> {
         if let Some(setting) = named.as_ref().filter(|named| named.is_readable(below)) {
             let comment = text[setting.start + setting.value.len()..line.end()].trim_ascii_start();
             if !comment.is_empty() {
-                hidden.push(line.end() - comment.len()..line.end());
+                redacted.push(line.end() - comment.len()..line.end());
             }
             continue;
         }
@@ -111,9 +111,9 @@ pub fn hidden_parts(text: &str, block: Range<usize>) -> Vec<Range<usize>> {
             Some(_) => below.first().map_or(line.end(), |first| first.start),
             None => line.start,
         };
-        hidden.push(start..below.last().unwrap_or(line).end());
+        redacted.push(start..below.last().unwrap_or(line).end());
     }
-    hidden
+    redacted
 }
 
 /// Whether a line of the YAML block below a secret's name holds no part of the secret.

@@ -31,7 +31,7 @@ pub struct SiteExplanation {
 /// Rules that resolve a difference, or all spurious differences in a list or document.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RuleSuggestion {
-    /// Confidence that no real change is hidden.
+    /// Confidence that no real change is missed.
     pub grade: Grade,
     /// The rule for the difference itself, followed by rules for nested values.
     pub rules: Vec<SuggestedRule>,

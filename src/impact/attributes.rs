@@ -94,7 +94,11 @@ impl<'p> ResourceSettings<'p> {
     }
 
     fn omitted(&self) -> OmittedMembers {
-        if self.change.has_elided_values() { self.change.gaps.omitted } else { OmittedMembers::Nothing }
+        if self.change.has_elided_values() {
+            self.change.printed.gaps.omitted
+        } else {
+            OmittedMembers::Nothing
+        }
     }
 
     fn hides_settings(&self) -> bool {
@@ -143,7 +147,7 @@ impl<'p> ResourceSettings<'p> {
 
     /// Whether a top-level attribute is added, or anything in it changes, even a value that the input does not print.
     pub fn is_edited(&self, name: &str) -> bool {
-        let mut unprinted = self.change.hidden_changes.iter().map(|(path, _)| path.first_name());
+        let mut unprinted = self.change.printed.valueless_changes.iter().map(|(path, _)| path.first_name());
         if unprinted.any(|attribute| is_same_name(&attribute, name)) {
             return true;
         }
@@ -207,16 +211,18 @@ impl<'p> ResourceSettings<'p> {
 
     /// Whether plan text names the setting at a dotted path without its value.
     fn is_withheld(&self, name: &str) -> bool {
-        let hidden = self.change.hidden_changes.iter().map(|(path, _)| path);
-        hidden
-            .chain(&self.change.redacted_paths)
+        let valueless = self.change.printed.valueless_changes.iter().map(|(path, _)| path);
+        valueless
+            .chain(&self.change.printed.redacted_paths)
             .any(|path| path.keys().zip(name.split('.')).all(|(key, name)| is_same_name(key, name)))
     }
 
     /// Returns the general guards that may apply. Most need a setting that the resource certainly lacks.
     pub fn general_guards(&self) -> impl Iterator<Item = &'static Guard> {
-        let ResourceChange { hidden_changes, redacted_paths, settings, .. } = self.change;
-        let is_complete = !self.hides_settings() && hidden_changes.is_empty() && redacted_paths.is_empty();
+        let ResourceChange { printed, settings, .. } = self.change;
+        let is_complete = !self.hides_settings()
+            && printed.valueless_changes.is_empty()
+            && printed.redacted_paths.is_empty();
         let index = if is_complete { self.prior_index.as_ref() } else { None };
         let is_ruled_out = move |(name, wanted): &(&str, u32)| {
             index.is_some_and(|index| index.iter().all(|(hash, _)| hash != wanted))

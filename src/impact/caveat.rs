@@ -68,8 +68,9 @@ fn is_edited_secret(plan: &ReviewedPlan, index: ChangeId, resource_type: &Resour
     let change = &plan.changes()[index];
     let is_written = |property: &str| {
         let has_data = documents.new_side().is_zero(&Path(vec![Step::Key(property.to_owned())])) == Truth::No;
-        let has_hidden_edit = change.hidden_changes.iter().any(|(path, _)| path.first_name() == property);
-        has_hidden_edit || has_data
+        let has_valueless_edit =
+            change.printed.valueless_changes.iter().any(|(path, _)| path.first_name() == property);
+        has_valueless_edit || has_data
     };
     let reasons = plan.because(index);
     let paths = reasons.iter().filter_map(|reason| Path::parse(reason.path.as_ref()?, PathSyntax::Own).ok());

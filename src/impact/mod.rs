@@ -244,7 +244,7 @@ impl<'a> TypedChange<'a> {
 
     fn assess_destruction(&self) -> Option<Assessed> {
         let destruction =
-            if self.change.deferred.is_some() { Destruction::Deferred } else { Destruction::Now };
+            if self.change.terraform.deferred.is_some() { Destruction::Deferred } else { Destruction::Now };
         let without_loss = Impact { destruction, ..Impact::default() };
         let category = self.category_at_stake();
 

@@ -38,7 +38,7 @@ pub fn update_stake(
         values.retain(|value| value.visible() != Some("null") && *value != Setting::Hidden);
     }
 
-    let is_hidden = old.iter().chain(&new).any(|value| value.visible().is_none());
+    let is_unreadable = old.iter().chain(&new).any(|value| value.visible().is_none());
     let mut added = new.iter().filter(|value| old.binary_search(value).is_err());
     // Whether a backup setting is on, if that is known.
     let is_enabled = |values: &[Setting]| match values {
@@ -47,11 +47,11 @@ pub fn update_stake(
     };
     let is_loss = match &update.when {
         // A warning that cannot fail a gate needs evidence.
-        _ if is_hidden && update.holds_data == Some(HoldsData::Perhaps) => false,
+        _ if is_unreadable && update.holds_data == Some(HoldsData::Perhaps) => false,
         LossTrigger::Disabled => is_enabled(&old) != Some(false) && is_enabled(&new) != Some(true),
         LossTrigger::Removed | LossTrigger::RemovedUnlessRenamed if old.is_empty() => false,
         LossTrigger::Added | LossTrigger::DropStatement if new.is_empty() => false,
-        _ if is_hidden => true,
+        _ if is_unreadable => true,
         LossTrigger::Changed | LossTrigger::Edited => true,
         LossTrigger::Shortened => is_shortened(update, settings, &old, &new),
         LossTrigger::RemovedUnlessRenamed if old.len() == new.len() => false,
@@ -67,7 +67,7 @@ pub fn update_stake(
         && update.default_from.as_ref().is_some_and(|name| settings.planned(name).contains(&Setting::Hidden));
     let note = if new.contains(&Setting::Listed) {
         Some(UNPRINTED_VALUE)
-    } else if is_hidden {
+    } else if is_unreadable {
         Some(WORST_CASE)
     } else if falls_back_to_hidden || safeguard.contains(&Setting::Hidden) {
         Some(HIDDEN_SETTING)

@@ -1,7 +1,7 @@
 //! One resource's change, independent of the tool.
 
 use super::address::{WantedInstance, is_around};
-use super::hidden::Gaps;
+use super::details::{CloudFormationDetails, Printing, PulumiDetails, TerraformDetails};
 use super::origin::{AttributeTrace, DependsOn, ModuleInputs};
 use super::profile::ToolProfile;
 use crate::schema::{
@@ -37,6 +37,9 @@ pub enum OldObject {
 }
 
 /// One resource of a plan.
+///
+/// A reader starts from [`ResourceChange::new`], and sets `stated`, `values`, `replace_paths`, `secrets` and `dependencies`. Every other
+/// field has a default that means "the input does not say". The last four group what depends on the format or the tool.
 #[derive(Clone, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct ResourceChange {
@@ -56,21 +59,8 @@ pub struct ResourceChange {
     pub has_unknown_effect: bool,
     /// Whether the log of an update says that this step failed.
     pub has_failed: bool,
-    /// Where the tool says that a deleted resource could be moved instead, as `Stack.LogicalId`.
-    pub stated_move: Option<String>,
-    /// Whether a path in `secrets` that has an index also covers the element that it is compared with, wherever that is.
-    pub secrets_follow_moves: bool,
-    pub construct_path: Option<String>,
-    /// The construct's path inside its stack, if that identifies the resource.
-    pub construct_name: Option<String>,
     /// For a deleted version of a function or an API, the change that creates the next one.
     pub next_version: Option<usize>,
-    /// Whether other stacks may refer to this revision, if the reader knows. Otherwise the changed outputs tell.
-    pub may_be_exported: Option<bool>,
-    /// For a policy, the addresses of the holders that attach it themselves. `None` if they are not all known, or change too.
-    pub attaching_holders: Option<Vec<String>>,
-    /// The properties with a reference, parameter or condition whose value may change, although its name stays.
-    pub reevaluated_properties: Vec<String>,
     /// Set on the removed half of a rename that the reader found.
     pub rename: Option<Rename>,
     /// Whether the stated action is certain, if the reader knows. Otherwise unknown values decide.
@@ -79,14 +69,10 @@ pub struct ResourceChange {
     pub previous_address: Option<String>,
     /// The key of a deposed object.
     pub deposed: Option<String>,
-    /// The deferral reason.
-    pub deferred: Option<String>,
     /// The planned action, if the input states one.
     pub stated: Option<Stated>,
     /// Reasons, such as taint, that force replacement regardless of the values.
     pub other_reasons: Vec<&'static str>,
-    /// Whether the state marks a deleted object as tainted, so that it would be replaced at any other address.
-    pub is_tainted: bool,
     pub values: ChangeValues,
     pub tool: &'static ToolProfile,
     /// An index into `Plan::stacks`.
@@ -100,34 +86,16 @@ pub struct ResourceChange {
     pub replace_paths: Vec<Path>,
     /// Changed paths, if the format lists them.
     pub changed_paths: Option<Vec<Path>>,
-    /// Paths that text marks as changed without showing a difference.
-    pub hidden_changes: Vec<(Path, Event)>,
-    /// Paths whose printed value is partial or re-encoded, so that it cannot be copied into a configuration.
-    pub inexact_paths: Vec<Path>,
-    /// Paths whose printed value contains a placeholder such as `xxxx`.
-    pub redacted_paths: Vec<Path>,
-    /// The positions of hidden values, if the input [has any](Self::has_elided_values).
-    pub gaps: Gaps,
     /// The whole live and desired resource, if `values` has only the changed paths.
     pub states: Option<[Span; 2]>,
-    /// Whether changed values contain placeholders or omissions, so that values that look equivalent may differ.
-    pub is_redacted: bool,
-    /// The `ignoreChanges` paths of a logged provider call.
-    pub ignore_changes: Vec<String>,
     /// Sensitive paths, with wildcards for list indexes.
     pub secrets: Vec<Path>,
-    /// Paths that the tool does not display, although they are not secret.
-    pub hidden_paths: Vec<Path>,
     /// Top-level properties set in the configuration, if known.
     pub configured: Option<Rc<BTreeSet<String>>>,
     /// The resource's configuration, if the plan includes it.
     pub written: Option<Rc<WrittenResource>>,
-    /// How many leading parts of the address the configuration is known to declare.
-    pub declared_parts: usize,
     /// Provider settings and recorded resource options.
     pub settings: Rc<Settings>,
-    /// Without `configured`, treat unknown properties as computed.
-    pub unknown_is_computed: bool,
     /// Top-level properties whose new value contains an unknown.
     pub unknown: Rc<BTreeSet<String>>,
     /// A value is sensitive on one side only.
@@ -139,11 +107,10 @@ pub struct ResourceChange {
     pub exported_values: Vec<Span>,
     /// A replacement reason is unrecognized or malformed.
     pub has_unknown_reason: bool,
-    pub provider_change: Option<Box<ProviderChange>>,
-    /// Text prints the inputs, and none of them differs.
-    pub shows_equal_inputs: bool,
-    /// Provider calls in log order. Empty for other formats.
-    pub calls: Vec<LoggedCall>,
+    pub printed: Printing,
+    pub terraform: TerraformDetails,
+    pub pulumi: PulumiDetails,
+    pub cloudformation: CloudFormationDetails,
 }
 
 /// A change of the provider that manages a resource.
@@ -349,22 +316,13 @@ impl ResourceChange {
             is_component: false,
             has_unknown_effect: false,
             has_failed: false,
-            stated_move: None,
-            secrets_follow_moves: false,
-            construct_path: None,
-            construct_name: None,
             next_version: None,
-            may_be_exported: None,
-            attaching_holders: Some(Vec::new()),
-            reevaluated_properties: Vec::new(),
             rename: None,
             certainty: None,
             previous_address: None,
             deposed: None,
-            deferred: None,
             stated: None,
             other_reasons: Vec::new(),
-            is_tainted: false,
             values: ChangeValues::None,
             tool,
             stack: 0,
@@ -373,29 +331,21 @@ impl ResourceChange {
             delete_event: Some(Event::Removed),
             replace_paths: Vec::new(),
             changed_paths: None,
-            hidden_changes: Vec::new(),
-            inexact_paths: Vec::new(),
-            is_redacted: false,
-            redacted_paths: Vec::new(),
-            gaps: Gaps::default(),
             states: None,
-            ignore_changes: Vec::new(),
             secrets: Vec::new(),
-            hidden_paths: Vec::new(),
             configured: None,
             written: None,
-            declared_parts: 0,
             settings,
-            unknown_is_computed: false,
             unknown: Rc::clone(&no_names),
             changes_secrecy: false,
             dependencies: Vec::new(),
             open_references: no_names,
             exported_values: Vec::new(),
             has_unknown_reason: false,
-            provider_change: None,
-            shows_equal_inputs: false,
-            calls: Vec::new(),
+            printed: Printing::default(),
+            terraform: TerraformDetails::default(),
+            pulumi: PulumiDetails::default(),
+            cloudformation: CloudFormationDetails::default(),
         }
     }
 
@@ -443,18 +393,21 @@ impl ResourceChange {
 
     /// Whether the resource may change in ways that its values do not show.
     pub fn has_unseen_changes(&self) -> bool {
-        self.is_redacted || self.hidden_causes().next().is_some()
+        self.printed.is_redacted || self.valueless_causes().next().is_some()
     }
 
-    /// The hidden changes that can be responsible for the action.
-    pub fn hidden_causes(&self) -> impl Iterator<Item = &(Path, Event)> + Clone {
+    /// The valueless changes that can be responsible for the action.
+    pub fn valueless_causes(&self) -> impl Iterator<Item = &(Path, Event)> + Clone {
         // Avoid copying the paths if there is nothing to match.
-        let forcing = if self.hidden_changes.is_empty() {
+        let forcing = if self.printed.valueless_changes.is_empty() {
             PatternSet::default()
         } else {
             self.replace_paths.iter().cloned().collect()
         };
-        self.hidden_changes.iter().filter(move |(path, _)| forcing.is_empty() || forcing.meet(path))
+        self.printed
+            .valueless_changes
+            .iter()
+            .filter(move |(path, _)| forcing.is_empty() || forcing.meet(path))
     }
 
     /// Whether this is a replacement in text that does not name its cause.

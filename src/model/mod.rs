@@ -3,6 +3,7 @@
 pub mod address;
 mod attributes;
 mod change;
+mod details;
 mod hidden;
 mod mangled;
 mod origin;
@@ -19,6 +20,7 @@ pub use change::{
     ChangeValues, Dependency, LoggedCall, OldObject, ProviderChange, Rename, ResourceChange, Section,
     Settings, SideSpans, StatedChange, WrittenResource,
 };
+pub use details::{CloudFormationDetails, Printing, PulumiDetails, TerraformDetails};
 pub use hidden::{Gaps, HIDDEN, Listing, OmittedMembers, ResourceSide, Seen, UNNAMED, is_marker};
 pub use mangled::is_mangled;
 pub use origin::{AttributeTrace, DependsOn, ModuleInputs, TracedOrigin};

@@ -6,7 +6,7 @@ use super::ReviewedPlan;
 use crate::diagnostics::first_of;
 use crate::diff::decide::limits;
 use crate::explain;
-use crate::model::{ChangeValues, LoggedCall, ResourceChange, Section, SideSpans};
+use crate::model::{ChangeValues, LoggedCall, PulumiDetails, ResourceChange, Section, SideSpans};
 use crate::plan::evaluate::resource::DependencyEffects;
 use crate::plan::id::ChangeId;
 use crate::report::{ProviderAnswers, ReviewedResource};
@@ -24,14 +24,14 @@ impl ReviewedPlan {
     /// A resource's provider calls in log order. Empty for other formats.
     pub fn conversation(&self, id: ChangeId) -> Vec<ProviderCall> {
         let Some(change) = self.change(id) else { return Vec::new() };
-        (0..change.calls.len()).map(|index| self.provider_call(change, index)).collect()
+        (0..change.pulumi.calls.len()).map(|index| self.provider_call(change, index)).collect()
     }
 
     /// Lost outputs and broken `stables` promises in all logged `Update` calls.
     pub(super) fn update_problems(&self) -> Vec<Problem> {
         let mut problems = Vec::new();
         for change in self.changes() {
-            for problem in (0..change.calls.len()).flat_map(|index| self.check_update(change, index)) {
+            for problem in (0..change.pulumi.calls.len()).flat_map(|index| self.check_update(change, index)) {
                 problems.push(Problem {
                     message: format!("`{}`: {}", change.address, problem.message),
                     ..problem
@@ -43,7 +43,7 @@ impl ReviewedPlan {
 
     /// Checks the response to a completed `Update` against the prior state.
     fn check_update(&self, change: &ResourceChange, index: usize) -> Vec<Problem> {
-        let call = &change.calls[index];
+        let call = &change.pulumi.calls[index];
         let is_completed =
             call.method == ProviderMethod::Update && call.end == CallEnd::Answered && !call.is_preview;
         if !is_completed {
@@ -54,7 +54,7 @@ impl ReviewedPlan {
         let values = SideSpans { old: Some(state), new: call.values.new, ..SideSpans::default() };
         let Some(reviewed) = self.review_call(change, call, values) else { return Vec::new() };
 
-        let diff = change.calls[..index].iter().rfind(|call| call.method == ProviderMethod::Diff);
+        let diff = change.pulumi.calls[..index].iter().rfind(|call| call.method == ProviderMethod::Diff);
         let mut stables: BTreeSet<String> = diff.iter().flat_map(|diff| diff.stables.clone()).collect();
         stables.extend(reviewed.decision().flagged(&reviewed.documents, Flag::Stable).concat());
 
@@ -94,9 +94,10 @@ impl ReviewedPlan {
         values: SideSpans,
     ) -> Option<ReviewedResource> {
         let is_diff = call.method == ProviderMethod::Diff;
+        let ignore_changes = if is_diff { call.ignore_changes.clone() } else { Vec::new() };
         let exchange = ResourceChange {
             values: ChangeValues::Pair(values),
-            ignore_changes: if is_diff { call.ignore_changes.clone() } else { Vec::new() },
+            pulumi: PulumiDetails { ignore_changes, ..PulumiDetails::default() },
             // Use the provider's replace paths, so the rules need not repeat them.
             replace_paths: if is_diff { change.replace_paths.clone() } else { Vec::new() },
             secrets: change.secrets.clone(),
@@ -111,7 +112,7 @@ impl ReviewedPlan {
     }
 
     fn provider_call(&self, change: &ResourceChange, index: usize) -> ProviderCall {
-        let call = &change.calls[index];
+        let call = &change.pulumi.calls[index];
         let reviewed = self.review_call(change, call, call.values.clone());
         let (happens, mut disagreements) =
             reviewed.as_ref().map(|reviewed| self.answer(call, reviewed)).unwrap_or_default();

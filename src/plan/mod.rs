@@ -173,7 +173,7 @@ impl ReviewedPlan {
         self.resources.get(id.position()).is_some_and(|decided| {
             decided.finding_count == 0
                 && decided.resource.is_unchanged()
-                && self.changes()[id].calls.is_empty()
+                && self.changes()[id].pulumi.calls.is_empty()
         })
     }
 

@@ -115,7 +115,7 @@ impl ReviewedPair {
 
         let plan_metadata = match remote {
             Some(_) => PlanMetadata::default(),
-            None => metadata_with_hidden_keys(&marked, &aligned),
+            None => metadata_with_undisplayed_keys(&marked, &aligned),
         };
         let plan_metadata = PlanMetadata { wrapper_kind: aligned.wrapper_kind, ..plan_metadata };
         let plan_metadata = Rc::new(with_excerpt_metadata(plan_metadata, excerpt, &aligned, &rules.rules));
@@ -384,12 +384,12 @@ fn with_provider_rules(
 }
 
 /// Hides the secrets whose keys are sensitive too, at both their original and their aligned paths.
-fn metadata_with_hidden_keys(marked: &[StateSecret], aligned: &AlignedPair) -> PlanMetadata {
-    let hidden = marked
+fn metadata_with_undisplayed_keys(marked: &[StateSecret], aligned: &AlignedPair) -> PlanMetadata {
+    let paths = marked
         .iter()
         .filter(|secret| secret.hides_keys)
         .flat_map(|secret| aligned.moved(&secret.pattern).into_iter().chain([secret.pattern.clone()]));
-    PlanMetadata { hidden: hidden.collect(), ..PlanMetadata::default() }
+    PlanMetadata { undisplayed: paths.collect(), ..PlanMetadata::default() }
 }
 
 /// Warns about the first document that contains a literal `[secret]` or several resources.

@@ -73,8 +73,8 @@ pub trait Redact {
 
 impl Redact for String {
     fn redact(&mut self, redaction: &Redaction) {
-        if let Cow::Owned(hidden) = redaction.secrets.hidden(self) {
-            *self = hidden;
+        if let Cow::Owned(redacted) = redaction.secrets.redacted(self) {
+            *self = redacted;
         }
         if redaction.has_gaps {
             elide_hidden_parts(self);

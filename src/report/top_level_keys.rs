@@ -217,9 +217,9 @@ fn visible_collections<'r>(reviewed: &'r ReviewedResource, path: &Path) -> Optio
     let [old, new] = [&reviewed.documents.old, &reviewed.documents.new].map(|document| {
         let node = path.find(document)?;
         let value = Cursor::at(document, node);
-        let is_hidden =
+        let is_redacted =
             value.is_special() || reviewed.explained.masking.hides_structure(rules, document, node, path);
-        (value.is_container() && !is_hidden).then_some(value)
+        (value.is_container() && !is_redacted).then_some(value)
     });
     Some([old?, new?])
 }

@@ -33,7 +33,7 @@ impl ResourceDecision {
         let (mut same, paths) = diff::find_same(documents.pair(), self.options.dialect, self.list_mode());
         let pairs =
             DocumentPairs::new(Rc::clone(&documents.old), Rc::clone(&documents.new), self.options.dialect);
-        if !self.plan_metadata.hidden.is_empty() {
+        if !self.plan_metadata.undisplayed.is_empty() {
             same.retain(|path| {
                 let path = paths.positional(&pairs, *path);
                 visible_part(&path, &self.plan_metadata) == path

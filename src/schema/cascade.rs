@@ -161,7 +161,7 @@ pub struct CausedBy {
 pub struct GroupingKeys {
     /// Equal for changes to the same attributes, with the same assessments.
     pub shape: String,
-    /// Equal only if the old and new values, their masking and the paths of hidden attributes are equal too.
+    /// Equal only if the old and new values, their masking and the paths of folded attributes are equal too.
     pub edit: String,
     /// One for each known value that differs.
     pub values: Vec<ValueSketch>,

@@ -7,7 +7,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 /// Replaces a secret in names, messages and parts of values.
-pub const HIDDEN: &str = "(secret)";
+pub const REDACTED: &str = "(secret)";
 
 /// Longer text is not searched for a name, which bounds the running time.
 const MAX_NAME: usize = 1024;
@@ -72,11 +72,11 @@ impl DisplayNames {
 
     /// Numbers the parts that would look the same, in the order of the plan: `(secret)`, `(secret 2)`.
     fn part(&mut self, part: &str, hide: Hide) -> String {
-        let Cow::Owned(hidden) = hide(part) else { return part.to_owned() };
+        let Cow::Owned(redacted) = hide(part) else { return part.to_owned() };
         let numbered = || {
-            let count = self.counts.entry(hidden.clone()).or_default();
+            let count = self.counts.entry(redacted.clone()).or_default();
             *count += 1;
-            if *count == 1 { hidden } else { hidden.replacen(HIDDEN, &format!("(secret {count})"), 1) }
+            if *count == 1 { redacted } else { redacted.replacen(REDACTED, &format!("(secret {count})"), 1) }
         };
         self.parts.entry(part.to_owned()).or_insert_with(numbered).clone()
     }

@@ -23,7 +23,7 @@
 //! gate, count or group, so diagnoses must use `is_of_secret` and not `reason`, which depends on the secrets in the rest of the
 //! plan.
 
-use super::addresses::HIDDEN;
+use super::addresses::REDACTED;
 use super::texts::SecretTexts;
 use crate::credentials::{CredentialSearch, credentials_in};
 use crate::diff::compare::reach;
@@ -61,7 +61,7 @@ pub struct Masking {
     /// Whether an index in `declared` also covers the element's partner in a shifted list.
     follows_moves: bool,
     /// Paths that the tool does not display, whether or not they are sensitive.
-    hidden: PatternSet,
+    undisplayed: PatternSet,
     r#type: String,
     /// The kind of the documents themselves, which is that of their removed wrappers.
     root_kind: NameKind,
@@ -78,7 +78,7 @@ impl Masking {
             declared,
             declared_anywhere: OnceCell::new(),
             follows_moves: false,
-            hidden: PatternSet::default(),
+            undisplayed: PatternSet::default(),
             r#type: r#type.to_owned(),
             root_kind: NameKind::Plain,
             revealed_texts: reveal.to_vec(),
@@ -93,7 +93,7 @@ impl Masking {
     /// Also masks the paths that the plan's tool does not display, and reads indexes as its marks mean them.
     pub fn in_plan(self, metadata: &PlanMetadata) -> Masking {
         Masking {
-            hidden: metadata.hidden.clone(),
+            undisplayed: metadata.undisplayed.clone(),
             follows_moves: metadata.secrets_follow_moves,
             root_kind: metadata.wrapper_kind,
             ..self
@@ -111,7 +111,7 @@ impl Masking {
     /// Whether a value in a single document is or may be sensitive, or a part of it.
     pub fn hides(&self, document: &Document, node: NodeId, path: &Path) -> bool {
         self.is_marked(document, node, path)
-            || self.hidden.meet(path)
+            || self.undisplayed.meet(path)
             || self.content_reason(&[(document, node)], self.kind_at(document, path)).is_some()
     }
 
@@ -129,7 +129,7 @@ impl Masking {
         };
 
         self.declared_for(path).cover(path)
-            || self.hidden.cover(path)
+            || self.undisplayed.cover(path)
             || self.kind_at(document, path) == NameKind::Data
             || resolved.is_secret
             || resolved.scope(Scope::Hashed).is_some()
@@ -195,7 +195,7 @@ impl Masking {
         for (key, value) in object.members() {
             let path = Path([&path.0[..], &[Step::Key(key.clone())]].concat());
             let shown = self.shown_at(rules, value.location(), &path, kind.member_in(document, node, &key));
-            let text = shown.text.or(shown.redacted_text).unwrap_or_else(|| json::quoted(HIDDEN));
+            let text = shown.text.or(shown.redacted_text).unwrap_or_else(|| json::quoted(REDACTED));
             if !matches!(text.as_str(), "null" | "\"\"" | "[]") {
                 members.push(format!("{}:{text}", json::quoted(&key)));
             }
@@ -209,14 +209,14 @@ impl Masking {
 
     /// The paths that the input marks as sensitive, or that its tool does not display.
     pub fn marks(&self) -> impl Iterator<Item = &Path> {
-        self.declared.list().iter().chain(self.hidden.list())
+        self.declared.list().iter().chain(self.undisplayed.list())
     }
 
     /// Whether the input or a rule hides a value in a single document. Otherwise, only its content can have it redacted.
     pub fn withholds_at(&self, rules: &Rules, (document, node): ValueIn, path: &Path) -> bool {
         let state = rules.at(path);
         self.is_marked(document, node, path)
-            || self.hidden.meet(path)
+            || self.undisplayed.meet(path)
             || state.resolved.is_secret
             || state.resolved.scope(Scope::Hashed).is_some()
             || rules.have_below(state.level(), hides)
@@ -268,7 +268,7 @@ impl Masking {
         })
     }
 
-    /// Whether a site's values are hidden whole and unrevealed, so that not even their keys may be shown.
+    /// Whether a site's values are redacted whole and unrevealed, so that not even their keys may be shown.
     pub fn hides_whole(&self, context: &SiteContext) -> bool {
         self.shown(context)
             .iter()
@@ -312,8 +312,8 @@ impl Masking {
     }
 
     fn whole_reason(&self, context: &SiteContext) -> Option<MaskReason> {
-        let is_hidden = || !self.hidden.is_empty() && self.hidden.meet(&stable_path(context));
-        if self.is_marked_site(context) || is_hidden() {
+        let is_redacted = || !self.undisplayed.is_empty() && self.undisplayed.meet(&stable_path(context));
+        if self.is_marked_site(context) || is_redacted() {
             return Some(MaskReason::Declared);
         }
         rules_reason(context)
@@ -350,12 +350,12 @@ impl Masking {
                 if is_old {
                     old_secrets.insert(secret.to_owned());
                 }
-                if old_secrets.is_empty() || old_secrets.contains(secret) { HIDDEN } else { CHANGED }
+                if old_secrets.is_empty() || old_secrets.contains(secret) { REDACTED } else { CHANGED }
             };
             let text = CredentialSearch { copies: Some(copies), replace }.redacted(document, node, kind);
             let text = text.unwrap_or_else(|| document.raw(node).to_owned());
 
-            let rest = text.replace(HIDDEN, "").replace(CHANGED, "");
+            let rest = text.replace(REDACTED, "").replace(CHANGED, "");
             let has_only_placeholders = rest.len() < text.len() && !rest.contains(char::is_alphanumeric);
             if has_only_placeholders || self.texts.is_in(&text) {
                 return None;
@@ -476,12 +476,12 @@ fn rules_reason(context: &SiteContext) -> Option<MaskReason> {
         };
         visit(document, node, state.level(), state.resolved.equalities());
 
-        let mut is_hidden = false;
+        let mut is_redacted = false;
         reach(rules, document, node, state.level().into(), &mut |document, node, level| {
-            is_hidden |= rules.hide_at(level);
+            is_redacted |= rules.hide_at(level);
             visit(document, node, level, rules.equalities_at(level));
         });
-        if is_hidden {
+        if is_redacted {
             reason = Some(MaskReason::Declared);
         }
     }

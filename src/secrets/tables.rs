@@ -5,7 +5,7 @@
 //! │   │ Hd2Gs@example.com"                │     │   │ @example.com"                     │
 //! ```
 
-use super::addresses::HIDDEN;
+use super::addresses::REDACTED;
 use super::texts::SecretTexts;
 use super::tool_messages::masked_values;
 use crate::credentials::credentials;
@@ -135,7 +135,7 @@ impl SecretSymbols {
                 if !is_secret {
                     shown.push(symbol);
                 } else if !is_inside {
-                    shown.push_str(HIDDEN);
+                    shown.push_str(REDACTED);
                 }
                 is_inside = is_secret;
             }

@@ -23,7 +23,7 @@
 //! Invariants: every spelling is added through `insert`, or the filter would skip its copies. Ranges refer to the original text,
 //! so that a placeholder replaces the copy with all its escapes.
 
-use super::addresses::{DisplayNames, HIDDEN};
+use super::addresses::{DisplayNames, REDACTED};
 use super::state::state_secrets;
 use crate::credentials::{credentials_in, decoded};
 use crate::credentials::{generated_words, is_base64};
@@ -197,7 +197,7 @@ impl SecretTexts {
         }
     }
 
-    /// The length of the secret that is the first word of `text`, if it is too short for `hidden`.
+    /// The length of the secret that is the first word of `text`, if it is too short for `redacted`.
     pub(super) fn short_word(&self, text: &str) -> Option<usize> {
         (WHOLE..PART).rev().find(|length| {
             text.split_at_checked(*length).is_some_and(|(word, rest)| {
@@ -273,7 +273,7 @@ impl SecretTexts {
         compact
     }
 
-    /// Whether a text is a secret that may be too short for `hidden`.
+    /// Whether a text is a secret that may be too short for `redacted`.
     pub fn has(&self, text: &str) -> bool {
         self.texts.contains_key(text.as_bytes())
     }
@@ -384,22 +384,22 @@ impl SecretTexts {
     pub fn add_names(&mut self, stacks: &[String], changes: &mut dyn Iterator<Item = &ResourceChange>) {
         let mut names = DisplayNames::default();
         for stack in stacks {
-            names.add_public(stack, &|text| self.hidden_throughout(text));
+            names.add_public(stack, &|text| self.redacted_throughout(text));
         }
         for change in changes {
-            names.add_change(change, &|text| self.hidden_throughout(text));
+            names.add_change(change, &|text| self.redacted_throughout(text));
         }
         self.names = names;
     }
 
     /// Redacts a name, path or message, except the public parts of an address that it is or quotes in backticks.
-    pub fn hidden<'t>(&self, text: &'t str) -> Cow<'t, str> {
-        let hidden = self.hidden_throughout(text);
-        if matches!(hidden, Cow::Borrowed(_)) {
-            return hidden;
+    pub fn redacted<'t>(&self, text: &'t str) -> Cow<'t, str> {
+        let redacted = self.redacted_throughout(text);
+        if matches!(redacted, Cow::Borrowed(_)) {
+            return redacted;
         }
 
-        // A secret that only starts with a public name stays hidden whole.
+        // A secret that only starts with a public name stays redacted whole.
         let is_secret = LazyCell::new(|| self.secret_bytes(text));
         let splits_secret = |end: usize| end > 0 && is_secret[end - 1] && is_secret.get(end) == Some(&true);
 
@@ -415,12 +415,12 @@ impl SecretTexts {
                 && !splits_secret(start)
                 && !splits_secret(start + length)
             {
-                shown.push_str(&self.hidden_throughout(&text[done..start]));
+                shown.push_str(&self.redacted_throughout(&text[done..start]));
                 shown.push_str(name);
                 done = start + length;
             }
         }
-        if done == 0 { hidden } else { Cow::Owned(shown + &self.hidden_throughout(&text[done..])) }
+        if done == 0 { redacted } else { Cow::Owned(shown + &self.redacted_throughout(&text[done..])) }
     }
 
     /// Whether each byte of a text belongs to a secret. Empty if none does.
@@ -433,7 +433,7 @@ impl SecretTexts {
         is_secret
     }
 
-    fn hidden_throughout<'t>(&self, text: &'t str) -> Cow<'t, str> {
+    fn redacted_throughout<'t>(&self, text: &'t str) -> Cow<'t, str> {
         if self.texts.is_empty() {
             return Cow::Borrowed(text);
         }
@@ -446,7 +446,7 @@ impl SecretTexts {
             if !is_secret[at] {
                 plain.push(character);
             } else if at == 0 || !is_secret[at - 1] {
-                plain.push_str(HIDDEN);
+                plain.push_str(REDACTED);
             }
         }
         Cow::Owned(plain)
@@ -600,7 +600,7 @@ mod tests {
             ("", ""),
         ];
         for (text, expected) in table {
-            assert_eq!(texts.hidden(text), expected);
+            assert_eq!(texts.redacted(text), expected);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Redacts the errors and warnings that a plan quotes from its tool, which may repeat values that the diff masks.
 
-use super::addresses::HIDDEN;
+use super::addresses::REDACTED;
 use super::texts::SecretTexts;
 use crate::credentials::credentials_in;
 use crate::credentials::url_passwords;
@@ -17,10 +17,10 @@ pub fn redacted_problems(plan: &Plan, declared: &SecretTexts) -> Vec<Problem> {
     let mut problems = plan.problems.clone();
     for problem in problems.iter_mut().filter(|problem| may_quote_values(problem)) {
         for text in std::iter::once(&mut problem.message).chain(&mut problem.notes) {
-            let hidden = without_url_passwords(&secrets.hidden(text));
+            let redacted = without_url_passwords(&secrets.redacted(text));
             let parts: Vec<_> =
-                hidden.split(HIDDEN).map(|part| without_short_secrets(part, &secrets)).collect();
-            *text = parts.join(HIDDEN);
+                redacted.split(REDACTED).map(|part| without_short_secrets(part, &secrets)).collect();
+            *text = parts.join(REDACTED);
         }
     }
     problems
@@ -63,7 +63,7 @@ pub(super) fn masked_values(plan: &Plan, mut secrets: SecretTexts) -> SecretText
 fn without_url_passwords(text: &str) -> String {
     let mut shown = text.to_owned();
     for password in url_passwords(text).into_iter().rev() {
-        shown.replace_range(password, HIDDEN);
+        shown.replace_range(password, REDACTED);
     }
     shown
 }
@@ -74,7 +74,7 @@ fn without_short_secrets(mut text: &str, secrets: &SecretTexts) -> String {
         let is_inside_word = shown.ends_with(char::is_alphanumeric);
         let length = if is_inside_word { None } else { secrets.short_word(text) };
         let (start, rest) = text.split_at(length.unwrap_or(first.len_utf8()));
-        shown.push_str(if length.is_some() { HIDDEN } else { start });
+        shown.push_str(if length.is_some() { REDACTED } else { start });
         text = rest;
     }
     shown

@@ -37,27 +37,27 @@ testRules({
     nearMiss: () => review(row("update", DYNAMIC, "queue", "~__provider,size")),
   },
   "previews::rival_causes": {
-    situation: "HiddenCause",
+    situation: "ValuelessCause",
     source: "Made for this test",
     right: () =>
       review(block("replace", "acme:index/hook:Hook", "main", "~ size: 1 => 2", '~ zone: "a" => "b"')),
     nearMiss: () => review(block("replace", "acme:index/hook:Hook", "main", "~ size: 1 => 2")),
   },
-  "previews::hidden_update": {
-    situation: "HiddenUpdate",
+  "previews::valueless_update": {
+    situation: "ValuelessUpdate",
     source: "Rebuilt from https://github.com/checkly/pulumi-checkly/issues/4",
     right: () => review(row("update", "checkly:index:Check", "api", "~degradedResponseTime,maxResponseTime")),
     nearMiss: () => review(block("update", "checkly:index/check:Check", "api", "~ maxResponseTime: 1 => 2")),
   },
-  "previews::hidden_cause": {
-    situation: "HiddenCause",
+  "previews::valueless_cause": {
+    situation: "ValuelessCause",
     source:
       "Rebuilt from the recorded output of a `replaceWith` test in pulumi/pulumi, pkg/engine/lifecycletest",
     right: () => review(row("replace", "acme:index:Disk", "data")),
     nearMiss: () => review(block("replace", "acme:index:Disk", "data", '~ zone: "a" => "b"')),
   },
-  "previews::hidden_values": {
-    situation: "HiddenValues",
+  "previews::valueless_changes": {
+    situation: "ValuelessChanges",
     source: "Rebuilt from https://github.com/pulumi/pulumi/issues/8185",
     right: () => review(row("replace", CLUSTER, "main", "~aadProfile")),
     nearMiss: () =>

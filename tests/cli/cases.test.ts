@@ -1,5 +1,6 @@
 // Runs the command line on the inputs in cases/, and checks what its output must and must not contain. The expectations are model-labelled.
-// The whole output of each case is a snapshot beside its input.
+// The whole output of each case is a snapshot beside its input. Of the JSON outputs, one for each kind of report is, because a new field
+// would change them all.
 
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -12,6 +13,7 @@ interface CliCase {
   id: string;
   purpose: string;
   args: string[];
+  keepsJson?: boolean;
   expect: { exit: number[]; matches?: string[]; lacks?: string[]; errors?: string[] };
 }
 
@@ -23,6 +25,8 @@ function unwrapped(text: string): string {
     line.length + 1 + word.length > COLUMNS ? " " : lineBreak,
   );
 }
+
+const hasSnapshot = ({ args, keepsJson = false }: CliCase) => keepsJson || !args.includes("--json");
 
 const isFound = (pattern: string, ...texts: string[]) => texts.some((text) => RegExp(pattern).test(text));
 
@@ -51,10 +55,16 @@ describe.each(readdirSync(CASES))("%s", (name) => {
     const ids = cases.map(({ id }) => id);
     const snapshots = readdirSync(folder).filter((file) => file.endsWith(".out"));
     expect(new Set(ids).size).toBe(ids.length);
-    expect(snapshots.filter((file) => !ids.includes(basename(file, ".out")))).toEqual([]);
+    const expected = cases.filter(hasSnapshot).map(({ id }) => id);
+    expect(snapshots.filter((file) => !expected.includes(basename(file, ".out")))).toEqual([]);
   });
 
-  test.each(cases)("$id", async ({ id, purpose, args, expect: expected }) => {
+  test("a case without a snapshot asserts its output", () => {
+    expect(cases.filter((each) => !hasSnapshot(each) && !each.expect.matches?.length)).toEqual([]);
+  });
+
+  test.each(cases)("$id", async (each) => {
+    const { id, purpose, args, expect: expected } = each;
     const { exit, matches = [], lacks = [], errors = [] } = expected;
     const result = runCliIn(folder, args);
     const { status, stdout, stderr } = result;
@@ -69,6 +79,7 @@ describe.each(readdirSync(CASES))("%s", (name) => {
       },
       purpose,
     ).toEqual({ missing: [], forbidden: [], missingErrors: [] });
-    await expect(transcript(args, result)).toMatchFileSnapshot(join(folder, `${id}.out`));
+    if (hasSnapshot(each))
+      await expect(transcript(args, result)).toMatchFileSnapshot(join(folder, `${id}.out`));
   });
 });

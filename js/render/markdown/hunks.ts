@@ -7,8 +7,8 @@ import {
   cascadeCaption,
   dataLossCaption,
   edgesCaption,
+  foldedCaption,
   fullName,
-  hiddenCaption,
   isNamedByTitle,
   keyLineCaption,
   keysCaption,
@@ -31,7 +31,7 @@ import type {
 } from "../../view/types.js";
 import { spanText } from "../../view/values/display.js";
 import { attributesDiff, type DiffHunk, MAX_HUNK_LENGTH } from "./diff.js";
-import { notableHidden } from "./omissions.js";
+import { notableFolded } from "./omissions.js";
 
 /** For example "replace aws_db_instance.main (data loss)". */
 export function hunkTitle(heading: ResourceHeading, name: RichText): string {
@@ -50,8 +50,8 @@ const moreLines = (omitted: number): string[] => (omitted === 0 ? [] : [`# ... a
 const keyLines = (set: ResourceSet, indentation = ""): string[] =>
   unlessEmpty(keysCaption(set)).map((keys) => `# ${indentation}Instances: ${keys}`);
 
-const hiddenLines = (change: Pick<ChangeView, "hidden">): string[] =>
-  commentLines(hiddenCaption({ hidden: notableHidden(change) }));
+const foldedLines = (change: Pick<ChangeView, "folded">): string[] =>
+  commentLines(foldedCaption({ folded: notableFolded(change) }));
 
 function prefixOf({ destructive, action }: ResourceHeading): string {
   if (destructive) return "-";
@@ -70,7 +70,7 @@ export function similarHunks(change: ChangeView, title: string, remarks: readonl
 
   // The size limit cuts between hunks, so long members get one each.
   if (sumBy(ofMembers, ({ length }) => length) > MAX_HUNK_LENGTH && soleDifference(change) === null) {
-    const end = [...moreLines(change.members.omitted), ...hiddenLines(change)];
+    const end = [...moreLines(change.members.omitted), ...foldedLines(change)];
     return [
       { title, lines: [...shared, ...end] },
       ...briefMembers(change).map((each) => memberHunk(each, areDestroyed)),
@@ -79,7 +79,7 @@ export function similarHunks(change: ChangeView, title: string, remarks: readonl
 
   const members = isNamedByTitle(change) ? [] : change.members.items;
   const addresses = [...halves, ...members.map((member) => `#   ${plainText(setName(member))}`)];
-  const lines = [...shared, ...ofMembers, ...hiddenLines(change)];
+  const lines = [...shared, ...ofMembers, ...foldedLines(change)];
   return [{ title, lines, resources: { count: change.count, addresses, areDestroyed } }];
 }
 
@@ -146,7 +146,7 @@ export function editHunks(change: ChangeView, { kind, moves, shifts, created }: 
     members.omitted + shifts.items.length + created.items.length === 0 &&
     members.items.every((member) => member.objectName === undefined);
   if (change.effects.namesAll && areAlike && !hasMoves)
-    return hunkOf("", [...attributesDiff(attributes), ...hiddenLines(change)]);
+    return hunkOf("", [...attributesDiff(attributes), ...foldedLines(change)]);
 
   const moveLines = moves.items.flatMap(({ from, to }) => [`- ${from}`, `+ ${to}`]);
   const shiftLines = shifts.items.flatMap((shift) => [
@@ -160,7 +160,7 @@ export function editHunks(change: ChangeView, { kind, moves, shifts, created }: 
     { title: "", lines: [...moveLines, ...moreLines(moves.omitted)] },
     ...memberHunks,
     ...hunkOf("in each of these", isSingle ? [] : attributesDiff(attributes)),
-    { title: "", lines: [...moreLines(unlisted), ...hiddenLines(change)] },
+    { title: "", lines: [...moreLines(unlisted), ...foldedLines(change)] },
     ...hunkOf(kind === "key" ? "under the new key" : "under the new name", [
       ...createdLines,
       ...moreLines(created.omitted),
@@ -198,6 +198,6 @@ export function cascadeHunks(cascade: CascadeView): DiffHunk[] {
   return hunkOf(cascadeCaption(cascade).toLowerCase(), [
     ...lines,
     ...moreLines(tree.omitted),
-    ...hiddenLines(cascade),
+    ...foldedLines(cascade),
   ]);
 }

@@ -3,11 +3,11 @@
 import { sumBy } from "../../text/collections.js";
 import { joined, pluralize } from "../../text/strings.js";
 import { omissionCounts } from "../../view/captions.js";
-import type { ChangeView, HiddenCount, SectionView } from "../../view/types.js";
-import { totalHidden } from "../../view/values/hidden.js";
+import type { ChangeView, FoldedCount, SectionView } from "../../view/types.js";
+import { totalFolded } from "../../view/values/folded.js";
 
 /** These can hide a real change, so they are counted beside their resource. */
-const NOTABLE: readonly HiddenCount["reason"][] = ["overflow", "sensitive", "equivalent", "ignored"];
+const NOTABLE: readonly FoldedCount["reason"][] = ["overflow", "sensitive", "equivalent", "ignored"];
 
 export const changesOf = ({ destructive, updates, others }: SectionView): ChangeView[] => [
   ...destructive.items,
@@ -15,16 +15,16 @@ export const changesOf = ({ destructive, updates, others }: SectionView): Change
   ...others.items,
 ];
 
-export const notableHidden = ({ hidden }: Pick<ChangeView, "hidden">): HiddenCount[] =>
-  hidden.filter(({ reason }) => NOTABLE.includes(reason));
+export const notableFolded = ({ folded }: Pick<ChangeView, "folded">): FoldedCount[] =>
+  folded.filter(({ reason }) => NOTABLE.includes(reason));
 
 /** Empty if nothing is omitted. */
 export function footer(sections: readonly SectionView[], verboseHint: string | undefined): string {
   const changes = sections.flatMap((section) => [...changesOf(section), ...section.drift.items]);
-  const hidden = totalHidden(
-    changes.flatMap((change) => [...change.hidden, ...(change.cascade?.hidden ?? [])]),
+  const folded = totalFolded(
+    changes.flatMap((change) => [...change.folded, ...(change.cascade?.folded ?? [])]),
   );
-  const minor = hidden.filter(({ reason }) => !NOTABLE.includes(reason));
+  const minor = folded.filter(({ reason }) => !NOTABLE.includes(reason));
 
   const parts = omissionCounts(sections);
   if (minor.length > 0) {

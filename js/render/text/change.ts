@@ -8,8 +8,8 @@ import {
   briefMembers,
   cascadeCaption,
   edgesCaption,
+  foldedCaption,
   fullName,
-  hiddenCaption,
   isNamedByTitle,
   keyLineCaption,
   keysCaption,
@@ -63,7 +63,7 @@ export function changeLines(
     ...revisionHalves(change).map((half) => headingLine(half, [half.name])),
     ...attributeLines(change.attributes, width),
     ...memberLines(change, width),
-    ...hiddenLines(change, width),
+    ...foldedLines(change, width),
     ...(change.cascade ? treeLines(change.cascade, width) : []),
     ...change.advice.flatMap((advice) => adviceLines(advice, width)),
   ];
@@ -107,7 +107,7 @@ function editLines(
       [`${from} -> ${to}  ${value}`.trimEnd()],
       ...indent(attributeLines(attributes, width - 6), 2),
     ]),
-    ...hiddenLines(change, width - 2),
+    ...foldedLines(change, width - 2),
   ];
 
   const body = [
@@ -120,8 +120,8 @@ function editLines(
   return [...wrap(richLine([...cause, "."], "bold"), columns, ""), ...indent(body, 2)];
 }
 
-const hiddenLines = (change: Pick<ChangeView, "hidden">, columns: number): Line[] =>
-  change.hidden.length === 0 ? [] : wrap([styled("dim", `# ${hiddenCaption(change)}`)], columns);
+const foldedLines = (change: Pick<ChangeView, "folded">, columns: number): Line[] =>
+  change.folded.length === 0 ? [] : wrap([styled("dim", `# ${foldedCaption(change)}`)], columns);
 
 const styleOf = ({ destructive, action }: ResourceHeading): Style =>
   destructive ? "danger" : (ACTION_STYLE[action] ?? "warning");
@@ -186,7 +186,7 @@ function treeLines(cascade: CascadeView, columns: number): Line[] {
   return [
     ...(total === 0 ? [] : [[`${cascadeCaption(cascade)}:`]]),
     ...lines,
-    ...indent([...moreLines(tree.omitted), ...hiddenLines(cascade, columns - 2)], 2),
+    ...indent([...moreLines(tree.omitted), ...foldedLines(cascade, columns - 2)], 2),
     ...(elsewhere.length === 0 ? [] : wrap(richLine(elsewhere), columns)),
   ];
 }

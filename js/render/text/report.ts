@@ -103,8 +103,8 @@ function diagnosticLines(
 function isCollapsed(view: ReportView): boolean {
   if (view.diagnostics.omitted > 0) return true;
   if (view.kind === "pair") return view.comparisons.some(({ attributes }) => attributes.omitted > 0);
-  const hidesDetails = ({ hidden, count, cascade, edit }: ChangeView) =>
-    edit !== null || hidden.length > 0 || count > 1 || cascade !== null;
+  const hidesDetails = ({ folded, count, cascade, edit }: ChangeView) =>
+    edit !== null || folded.length > 0 || count > 1 || cascade !== null;
   return view.sections.some(
     ({ destructive, updates, others, drift, outputs, traces, omittedDocuments }) =>
       outputs.omitted + traces.omitted + omittedDocuments > 0 ||

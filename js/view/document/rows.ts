@@ -25,7 +25,7 @@ import { code, nonEmpty, rich } from "../rich-text.js";
 import type { AttributeView, ChangeView, ResourceHeading, RichText } from "../types.js";
 import { isPossibleCause } from "../values/attribute.js";
 import { diffOf } from "../values/attributes.js";
-import { hiddenCount, totalHidden } from "../values/hidden.js";
+import { foldedCount, totalFolded } from "../values/folded.js";
 import { displayPath } from "../values/json-format.js";
 import { lazy } from "./lazy.js";
 import type { RowPosition } from "./tree.js";
@@ -101,7 +101,7 @@ export function driftRow(resource: Resource, options: ChangeOptions): RowView {
 export const outputRow = (output: Resource, options: ChangeOptions): RowView =>
   plainRow(harmlessHeading(output, "output"), {
     attributes: outputViews(output, options),
-    hidden: [],
+    folded: [],
     notes: [],
   });
 
@@ -112,7 +112,7 @@ const harmlessHeading = (resource: Resource, label: string): ResourceHeading => 
   dataLoss: "no",
 });
 
-function plainRow(heading: ResourceHeading, { attributes, hidden, notes, links = [] }: RowChanges): RowView {
+function plainRow(heading: ResourceHeading, { attributes, folded, notes, links = [] }: RowChanges): RowView {
   // Additions and removals have no limit of their own.
   const limit = limitOf("attributes", { surface: "page" });
   const shown = attributes.filter((line, index) => index < limit || line.security?.mayWeaken);
@@ -121,7 +121,7 @@ function plainRow(heading: ResourceHeading, { attributes, hidden, notes, links =
   return {
     ...heading,
     attributes: shown,
-    hidden: overflow === 0 ? hidden : totalHidden([hiddenCount("overflow", overflow), ...hidden]),
+    folded: overflow === 0 ? folded : totalFolded([foldedCount("overflow", overflow), ...folded]),
     notes,
     links,
     impact: [],
@@ -141,10 +141,10 @@ function sharingKeys(
   keys: Map<string, number>,
 ): Pick<RowView, "foldKey" | "similarKey"> {
   // Changes over the limit may differ although the rows are equal.
-  const overflows = row.hidden.some(({ reason }) => reason === "overflow");
+  const overflows = row.folded.some(({ reason }) => reason === "overflow");
   if (hasDependents || overflows) return { foldKey: null, similarKey: null };
 
-  const { id: _id, name: _name, objectName: _objectName, hidden: _hidden, ...content } = row;
+  const { id: _id, name: _name, objectName: _objectName, folded: _hidden, ...content } = row;
   const { attributes: _attributes, logicalId, ...heading } = content;
   const isSimilar = row.action === "create" && !group.isEdit && source === undefined;
   return {
@@ -184,19 +184,19 @@ function counterpartChanges({ view, options, remarks }: GroupContext, created: R
   return (resource) =>
     resource === created
       ? { ...diffOf(created, options), notes: [] }
-      : { attributes: differences, hidden: view.hidden, notes: [...remarks, note] };
+      : { attributes: differences, folded: view.folded, notes: [...remarks, note] };
 }
 
 function similarChanges(context: GroupContext): ChangeReader {
   const { group, view, options, remarks } = context;
   const created = counterpartIn(group);
   if (created) return counterpartChanges(context, created);
-  if (view.count === 1) return () => ({ attributes: view.attributes, hidden: view.hidden, notes: remarks });
+  if (view.count === 1) return () => ({ attributes: view.attributes, folded: view.folded, notes: remarks });
 
   const variantOf = variantReader(options);
   return (resource) => {
-    const { attributes, hidden, note } = variantOf(resource);
-    return { attributes, hidden, notes: nonEmpty(...remarks, note) };
+    const { attributes, folded, note } = variantOf(resource);
+    return { attributes, folded, notes: nonEmpty(...remarks, note) };
   };
 }
 
@@ -213,16 +213,16 @@ function editChanges({ group, options }: GroupContext, cause: PlanCause): Change
       const { length } = resource.values;
       return {
         attributes: [],
-        hidden: length > 0 ? [hiddenCount("repeated", length)] : [],
+        folded: length > 0 ? [foldedCount("repeated", length)] : [],
         notes: isImpliedByHeading ? [] : [note],
       };
     }
 
-    const { attributes, hidden, note } = variantOf(resource);
+    const { attributes, folded, note } = variantOf(resource);
     const successor = successors.get(resource.id);
     if (successor && attributes.some(({ symbol }) => symbol !== "-"))
-      return { attributes, hidden, notes: [rich`Compared with ${code(displayName(successor, false))}.`] };
-    return { attributes, hidden, notes: [...nonEmpty(note), ...notesOf(resource, options.tool)] };
+      return { attributes, folded, notes: [rich`Compared with ${code(displayName(successor, false))}.`] };
+    return { attributes, folded, notes: [...nonEmpty(note), ...notesOf(resource, options.tool)] };
   };
 }
 

@@ -85,7 +85,7 @@ export interface LinkView {
 }
 
 /** The changed lines of a resource. */
-export interface RowChanges extends Pick<ChangeView, "attributes" | "hidden" | "notes"> {
+export interface RowChanges extends Pick<ChangeView, "attributes" | "folded" | "notes"> {
   links?: LinkView[];
 }
 

@@ -207,9 +207,9 @@ function firstLines(all: DiffLine[], limit: number, grants: readonly string[]): 
   const shown = lines.slice(0, limit);
   let end = limit;
   const skipTo = (start: number) => {
-    const hidden = start - end;
-    const text = `(${pluralize(hidden, "more line")} hidden)`;
-    if (hidden > 0) shown.push({ op: "skip", spans: [{ text, changed: false }] });
+    const skipped = start - end;
+    const text = `(${pluralize(skipped, "more line")} hidden)`;
+    if (skipped > 0) shown.push({ op: "skip", spans: [{ text, changed: false }] });
   };
 
   for (const index of granting.filter((index) => index >= limit).slice(0, limitOf("related", {}))) {

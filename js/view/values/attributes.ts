@@ -11,15 +11,15 @@ import { groupBy } from "../../text/collections.js";
 import { limitOf } from "../limits.js";
 import { sentenceOf, sentenceRow, withSentences, withStatementChanges } from "../template/access.js";
 import { dependsOnLine, isDependsOn } from "../template/bookkeeping.js";
-import type { AttributeView, ChangeView, HiddenCount, ViewOptions } from "../types.js";
+import type { AttributeView, ChangeView, FoldedCount, ViewOptions } from "../types.js";
 import { attributeView, needsFinding, securityAt, valueRow, withOneCondition } from "./attribute.js";
 import { isDocument } from "./display.js";
 import { type FoldedRows, type Folding, foldRows, isUnknown } from "./fold.js";
+import { foldedCounts } from "./folded.js";
 import { blockOf } from "./grants.js";
-import { hiddenCounts } from "./hidden.js";
 import { displayPath } from "./json-format.js";
 
-export type DiffView = Pick<ChangeView, "attributes" | "hidden">;
+export type DiffView = Pick<ChangeView, "attributes" | "folded">;
 
 export function diffOf(resource: Resource, options: ViewOptions, folding: Partial<Folding> = {}): DiffView {
   const hasDiff =
@@ -47,7 +47,7 @@ export function attributesOf(
   options: ViewOptions,
   folding: Partial<Folding> = {},
 ): DiffView {
-  const { shown, hidden } = foldedRows(resource, options, folding);
+  const { shown, folded } = foldedRows(resource, options, folding);
   const sources = sourcesOf(shown.filter(needsFinding), resource);
   const isUpdateWithValues = happensTo(resource).action === "update" && !shown.every(lacksValues);
   const view = (row: DiffRow): AttributeView => ({
@@ -56,7 +56,7 @@ export function attributesOf(
     ...(isUnknown(row) && !isDocument(row.old) && { becomesUnknown: true }),
   });
   if (options.verbose || folding.showsAll)
-    return { attributes: withOneCondition(shown, view, options), hidden };
+    return { attributes: withOneCondition(shown, view, options), folded };
 
   const unknown = onlyNamedRows(shown);
   const dependencies = isInTemplate(resource) ? shown.filter(isDependsOn) : [];
@@ -76,7 +76,7 @@ export function attributesOf(
   const attributes = [...sentences, ...others];
   if (dependencies.length > 0) attributes.push(dependsOnLine(dependencies, options));
   if (unknown.length > 0) attributes.push(unknownNames(unknown));
-  return { attributes, hidden };
+  return { attributes, folded };
 }
 
 /** The rows that become unknown, and whose old values say nothing. */
@@ -119,7 +119,7 @@ const unknownNames = (rows: readonly DiffRow[]): AttributeView => ({
 
 function valuesOf(resource: Resource, options: ViewOptions): DiffView {
   const isCreated = ["create", "read"].includes(happensTo(resource).action);
-  const reasonOf = ({ value, origin }: AttributeValue): HiddenCount["reason"] | null => {
+  const reasonOf = ({ value, origin }: AttributeValue): FoldedCount["reason"] | null => {
     if (options.verbose) return null;
     if (origin === "set") return null;
     if (origin === "bookkeeping") return origin;
@@ -138,7 +138,7 @@ function valuesOf(resource: Resource, options: ViewOptions): DiffView {
   const rows = shown.map((each) => valueRow(each, isCreated, options, isCreated ? resource : undefined));
   return {
     attributes: [...sentences, ...rows],
-    hidden: hiddenCounts(byReason, wanted.length - shown.length),
+    folded: foldedCounts(byReason, wanted.length - shown.length),
   };
 }
 

@@ -27,7 +27,7 @@ const SIGNATURE =
 
 export const spanText = (spans: readonly ValueSpan[]): string => spans.map(({ text }) => text).join("");
 
-/** Returns the source text, unless the value is absent, unknown or hidden whole. */
+/** Returns the source text, unless the value is absent, unknown or redacted whole. */
 function visibleText(value: ShownValue | null): string | null {
   if (value === null || value.type === "unknown") return null;
   const text = value.masked === null ? value.text : (value.redactedText ?? null);

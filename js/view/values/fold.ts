@@ -6,10 +6,10 @@ import type { Resource } from "../../model/report.js";
 import { covers } from "../../model/rows.js";
 import { groupBy } from "../../text/collections.js";
 import { configuredPath } from "../../text/names.js";
-import type { HiddenCount } from "../types.js";
+import type { FoldedCount } from "../types.js";
 import { securityOf, symbolOf } from "./attribute.js";
 import { isDocument } from "./display.js";
-import { hiddenCounts } from "./hidden.js";
+import { foldedCounts } from "./folded.js";
 
 /** A change of text that the report has already stated. */
 export interface Substitution {
@@ -37,11 +37,11 @@ export interface Folding {
 
 export interface FoldedRows {
   shown: DiffRow[];
-  hidden: HiddenCount[];
+  folded: FoldedCount[];
 }
 
 type FoldedResource = Pick<Resource, "because" | "securityChanges">;
-type FoldReason = HiddenCount["reason"] | null;
+type FoldReason = FoldedCount["reason"] | null;
 
 export function foldRows(rows: readonly DiffRow[], resource: FoldedResource, folding: Folding): FoldedRows {
   const byReason = groupBy(rows, folding.showsAll ? () => null : classifier(rows, resource, folding));
@@ -53,7 +53,7 @@ export function foldRows(rows: readonly DiffRow[], resource: FoldedResource, fol
   );
   const overflow = new Set(optional.sort((a, b) => isReal(b) - isReal(a)).slice(folding.limit));
 
-  return { shown: wanted.filter((row) => !overflow.has(row)), hidden: hiddenCounts(byReason, overflow.size) };
+  return { shown: wanted.filter((row) => !overflow.has(row)), folded: foldedCounts(byReason, overflow.size) };
 }
 
 /** Returns a function that gives the reason to hide a row, or null to show it. */

@@ -171,8 +171,10 @@ function yamlLines(hunks: readonly Hunk[], options: ViewOptions): DiffLine[] {
   const shown = all.filter((each) => each.line.op !== "same" || ancestors.has(each)).map(({ line }) => line);
   // A final line break starts no line.
   const endsWithBreak = all.at(-1)?.text === "" && all.at(-1)?.line.op === "same";
-  const hidden = all.length - shown.length - Number(endsWithBreak);
-  return hidden === 0 ? shown : [...shown, plain("skip", `(${pluralize(hidden, "unchanged line")} hidden)`)];
+  const skipped = all.length - shown.length - Number(endsWithBreak);
+  return skipped === 0
+    ? shown
+    : [...shown, plain("skip", `(${pluralize(skipped, "unchanged line")} hidden)`)];
 }
 
 function contextLines(lines: string[], head: number, tail: number, { verbose }: ViewOptions): DiffLine[] {

@@ -15,7 +15,7 @@ const MAX_INLINE_LENGTH: usize = 200;
 /// Returns the current value as JSON, unless it is sensitive, inexact, too long or already configured.
 pub fn current_value(change: &ResourceChange, reviewed: &ReviewedResource, path: &Path) -> Option<String> {
     let (old, new) = (&reviewed.documents.old, &reviewed.documents.new);
-    let is_inexact = change.inexact_paths.iter().any(|inexact| path.contains(inexact))
+    let is_inexact = change.printed.inexact_paths.iter().any(|inexact| path.contains(inexact))
         || reviewed.documents.old_side().is_partial(path);
     let is_long = path.find(old).is_some_and(|node| old.raw(node).len() > MAX_VALUE_LENGTH);
     let is_keyed = !reviewed.has_three_sides() && path.0.iter().any(|step| matches!(step, Step::Match(_)));

@@ -190,9 +190,9 @@ fn is_inside_untyped(change: &ResourceChange, path: &Path) -> bool {
 }
 
 fn inner_value(DiffRow { label, old, new, .. }: DiffRow) -> Option<InnerValue> {
-    let is_hidden = |value: &ShownValue| value.masked.is_some() || value.text.is_none();
+    let is_redacted = |value: &ShownValue| value.masked.is_some() || value.text.is_none();
     let is_order = old.is_none() && new.is_none();
-    if is_order || old.iter().chain(&new).any(is_hidden) {
+    if is_order || old.iter().chain(&new).any(is_redacted) {
         return None;
     }
 

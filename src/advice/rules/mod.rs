@@ -45,9 +45,14 @@ const ACTIONS: &[&[ResourceRule]] = &[
 ];
 
 /// The rules for changes whose values the input omits.
-const HIDDEN_VALUES: &[&[ResourceRule]] = &[
+const VALUELESS_CHANGES: &[&[ResourceRule]] = &[
     &[previews::respelled],
-    &[previews::provider_code, previews::hidden_update, previews::hidden_cause, previews::hidden_values],
+    &[
+        previews::provider_code,
+        previews::valueless_update,
+        previews::valueless_cause,
+        previews::valueless_changes,
+    ],
 ];
 
 const ATTRIBUTES: &[&[AttributeRule]] = &[
@@ -125,7 +130,7 @@ pub fn explain(subject: &Subject) -> Vec<Advice> {
         if subject.change.has_unknown_effect && subject.change.tool.diffs_on_apply {
             return Vec::new();
         }
-        let advice = first_group(HIDDEN_VALUES, &|rule| rule(subject)).or_else(|| {
+        let advice = first_group(VALUELESS_CHANGES, &|rule| rule(subject)).or_else(|| {
             if subject.plan.has_rival_causes(subject.index) {
                 return previews::rival_causes(subject).map(|advice| vec![advice]);
             }

@@ -79,7 +79,7 @@ pub fn renamed(subject: &Subject) -> Option<Advice> {
 
 /// `cdk diff` says that a refactoring can move the resource.
 pub fn refactored(subject: &Subject) -> Option<Advice> {
-    let to = subject.change.stated_move.clone()?;
+    let to = subject.change.cloudformation.stated_move.clone()?;
     Some(subject.advice(Situation::Refactored { to }).recommended_if(true))
 }
 

@@ -31,7 +31,7 @@ pub fn other_name(changed: &ChangedAttributes) -> Option<Advice> {
 
 /// Unchanged inputs are missing from the state, and the user is the provider's author.
 pub fn unreturned(changed: &ChangedAttributes) -> Option<Advice> {
-    let is_author = language(&changed.change.r#type).is_some() || !changed.change.calls.is_empty();
+    let is_author = language(&changed.change.r#type).is_some() || !changed.change.pulumi.calls.is_empty();
     if !is_author || !changed.attributes.iter().all(|attribute| attribute.is_unreturned) {
         return None;
     }

@@ -30,7 +30,7 @@ pub fn new_logical_ids(subject: &Subject, _: Option<&Advice>) -> Option<Advice> 
             let recorded = || plan.resource(id)?.recorded(&Path(vec![Step::Key(name.clone())]));
             if *is_derived
                 && let Some(value) = recorded()
-                && let Some(path) = &new.construct_path
+                && let Some(path) = &new.cloudformation.construct_path
             {
                 overrides.push(FixedProperty {
                     blocks: vec![path.clone()],
@@ -42,8 +42,8 @@ pub fn new_logical_ids(subject: &Subject, _: Option<&Advice>) -> Option<Advice> 
         }
     }
 
-    let is_generated =
-        changes[index].construct_path.is_some() || moves.iter().any(|each| ends_with_hash(&each.to));
+    let is_generated = changes[index].cloudformation.construct_path.is_some()
+        || moves.iter().any(|each| ends_with_hash(&each.to));
     let advice =
         Subject::new(plan, index).advice(Situation::NewLogicalIds { moves, overrides, is_generated });
     let is_sure = plan.moves().set_of(index).is_some_and(|set| set.doubt.is_none());

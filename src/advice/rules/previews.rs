@@ -23,19 +23,19 @@ pub fn provider_code(subject: &Subject) -> Option<Advice> {
 }
 
 /// An update shows no values.
-pub fn hidden_update(subject: &Subject) -> Option<Advice> {
+pub fn valueless_update(subject: &Subject) -> Option<Advice> {
     let properties = properties_at(updated_paths(subject)?.into_iter());
-    Some(subject.advice(Situation::HiddenUpdate { properties }))
+    Some(subject.advice(Situation::ValuelessUpdate { properties }))
 }
 
 /// A replacement names no property.
-pub fn hidden_cause(subject: &Subject) -> Option<Advice> {
-    (subject.is_replaced() && shows_no_values(subject) && subject.change.hidden_changes.is_empty())
-        .then(|| subject.advice(Situation::HiddenCause {}))
+pub fn valueless_cause(subject: &Subject) -> Option<Advice> {
+    (subject.is_replaced() && shows_no_values(subject) && subject.change.printed.valueless_changes.is_empty())
+        .then(|| subject.advice(Situation::ValuelessCause {}))
 }
 
 /// A replacement names properties without values. The grade tells whether the input or the provider facts say that they force it.
-pub fn hidden_values(subject: &Subject) -> Option<Advice> {
+pub fn valueless_changes(subject: &Subject) -> Option<Advice> {
     if !subject.is_replaced() || !shows_no_values(subject) {
         return None;
     }
@@ -50,13 +50,13 @@ pub fn hidden_values(subject: &Subject) -> Option<Advice> {
         None if is_unmarked => Grade::Ask,
         None => Grade::Certain,
     };
-    Some(Advice { grade, ..subject.advice(Situation::HiddenValues { properties }) })
+    Some(Advice { grade, ..subject.advice(Situation::ValuelessChanges { properties }) })
 }
 
 /// Any of several properties may force a replacement, so advice about one would be a guess.
 pub fn rival_causes(subject: &Subject) -> Option<Advice> {
     let is_root = subject.plan.roots_of(subject.index).is_empty();
-    is_root.then(|| subject.advice(Situation::HiddenCause {}))
+    is_root.then(|| subject.advice(Situation::ValuelessCause {}))
 }
 
 fn shows_no_values(subject: &Subject) -> bool {

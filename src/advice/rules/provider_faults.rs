@@ -86,7 +86,8 @@ pub fn equal_values(changed: &ChangedAttributes) -> Option<Advice> {
 /// The only difference is a whole block of zero values, which many providers cannot tell from no block.
 pub fn zero_block(changed: &ChangedAttributes) -> Option<Advice> {
     let [attribute] = changed.attributes[..] else { return None };
-    let is_plain = changed.change.tool.plans_state && !changed.change.is_redacted && !changed.is_replaced();
+    let is_plain =
+        changed.change.tool.plans_state && !changed.change.printed.is_redacted && !changed.is_replaced();
     if !is_plain
         || attribute.is_masked
         || !matches!(attribute.diagnosis, Diagnosis::Added | Diagnosis::Changed)
@@ -106,7 +107,7 @@ pub fn zero_block(changed: &ChangedAttributes) -> Option<Advice> {
     let is_one_sided = path.find(side.other).is_none_or(|node| Cursor::at(side.other, node).is_zero());
 
     let block = path.keys().last()?.to_owned();
-    let mut inexact = changed.change.inexact_paths.iter();
+    let mut inexact = changed.change.printed.inexact_paths.iter();
     let is_whole = !inexact.any(|other| path.contains(other) || other.contains(path));
     let is_zero = is_whole && side.is_zero(path) == Truth::Yes;
     (is_one_sided && is_zero).then(|| changed.advice(Situation::ZeroBlock { block }))

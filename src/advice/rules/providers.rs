@@ -25,7 +25,7 @@ pub fn replaced(subject: &Subject) -> Option<Advice> {
     let Subject { plan, index, change, .. } = *subject;
     let attributes = subject.causal_attributes();
     let differs = || {
-        !change.shows_equal_inputs
+        !change.printed.shows_equal_inputs
             && plan.cause_paths(index).next().is_some()
             && !plan.really_changes(index).is_spurious()
             && (attributes.is_empty() || !attributes.iter().all(CausalAttribute::is_unknown))
@@ -128,7 +128,7 @@ fn is_provider(subject: &Subject) -> bool {
 fn provider_change<'p>(subject: &Subject<'p>) -> Option<&'p ProviderChange> {
     let change = subject.change;
     let unspecified = change.follows_provider().then_some(&ProviderChange::Unspecified);
-    let provider = change.provider_change.as_deref().or(unspecified)?;
+    let provider = change.pulumi.provider_change.as_deref().or(unspecified)?;
     if change.is_provider() || has_other_reason(subject) { None } else { Some(provider) }
 }
 

@@ -18,13 +18,13 @@ pub fn not_shown(changed: &ChangedAttributes) -> Option<Advice> {
         return Some(restore_unnamed(changed, Vec::new()));
     }
 
-    let hidden = || changed.plan.hidden_causes(changed.index);
-    let properties = properties_at(hidden().map(|(path, _)| path).filter(|path| is_named(path)));
+    let valueless = || changed.plan.valueless_causes(changed.index);
+    let properties = properties_at(valueless().map(|(path, _)| path).filter(|path| is_named(path)));
     if !changed.attributes.is_empty() || properties.is_empty() {
         return None;
     }
 
-    Some(if hidden().all(|(_, event)| *event == Event::Reformatted) {
+    Some(if valueless().all(|(_, event)| *event == Event::Reformatted) {
         changed.advice(Situation::Reformatted { properties }).recurring()
     } else {
         restore_unnamed(changed, properties)

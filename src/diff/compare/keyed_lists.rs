@@ -146,7 +146,7 @@ impl<'n> KeyedLists<'n> {
         let has_secret_name =
             paths.any_key(pairs, base, &is_secret_name) || names.iter().any(|name| is_secret_name(name));
         let list = paths.positional(pairs, base);
-        let has_hidden_key = names.iter().any(|name| differences.option_paths.hide_member(&list, name));
+        let has_undisplayed_key = names.iter().any(|name| differences.option_paths.hide_member(&list, name));
 
         // The list as written has the rule, and `base` is its normalized value.
         let rule = differences.rule_state(paths.parent(base)).resolved.equality.as_ref();
@@ -157,7 +157,7 @@ impl<'n> KeyedLists<'n> {
             pair: differences.pair_at(base).clone(),
             rules: Rc::clone(differences.rules()),
             state: differences.rule_state(base).clone(),
-            has_secret_keys: has_secret_name || has_hidden_key,
+            has_secret_keys: has_secret_name || has_undisplayed_key,
             is_keyed_by_tool: rule.is_some_and(|rule| rule.source.is_some()),
         }
     }

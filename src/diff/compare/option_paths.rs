@@ -13,15 +13,15 @@ pub struct OptionPaths {
     /// Where a change replaces the resource (`replaceOnChanges`).
     pub replace_on_changes: PatternSet,
     /// The values that the tool does not display.
-    pub hidden: PatternSet,
+    pub undisplayed: PatternSet,
 }
 
 impl OptionPaths {
-    /// Whether the member `key` is hidden in any element of a list.
+    /// Whether the member `key` is undisplayed in any element of a list.
     pub fn hide_member(&self, list: &Path, key: &str) -> bool {
-        self.hidden.meeting(list).into_iter().any(|index| {
-            match self.hidden.list()[index].0.get(list.0.len() + 1) {
-                Some(Step::Key(hidden_key)) => hidden_key == key,
+        self.undisplayed.meeting(list).into_iter().any(|index| {
+            match self.undisplayed.list()[index].0.get(list.0.len() + 1) {
+                Some(Step::Key(undisplayed_key)) => undisplayed_key == key,
                 _ => true,
             }
         })

@@ -223,8 +223,8 @@ impl<'a> SiteContext<'a> {
 
         let pair = self.differences.pairs.pair(self.differences.paths.pair_of(self.site.path));
         let sides = [(&pair.old, self.old), (&pair.new, self.new)];
-        // A hidden value may set a child that the other side leaves at its default.
-        let is_hidden = self.site.kind == ChangeKind::Update
+        // An opaque value may set a child that the other side leaves at its default.
+        let is_opaque = self.site.kind == ChangeKind::Update
             && sides
                 .iter()
                 .any(|(document, node)| node.is_some_and(|node| pulumi_value::has_opaque(document, node)));
@@ -237,7 +237,7 @@ impl<'a> SiteContext<'a> {
                 let is_known = |document: &Document, inner| !pulumi_value::is_unknown(document, inner);
                 let terms = rules.equalities_at(level);
                 if self.child_replaces(cost, terms, document, inner)
-                    && (is_hidden || !equals_missing(terms, document, inner))
+                    && (is_opaque || !equals_missing(terms, document, inner))
                     && !is_unset(rules, &rules.state_at(level), document, inner)
                 {
                     effect.most = Action::Replace;

@@ -8,7 +8,6 @@
 
 mod documents;
 mod effect;
-mod hidden;
 mod normalized_cost;
 mod option_path;
 mod plan_metadata;
@@ -16,10 +15,10 @@ mod plan_mismatch;
 mod resource;
 mod rule_selection;
 mod three_way;
+mod undisplayed;
 
 pub use documents::{Documents, limits};
 pub use effect::{ChangeEffect, OutcomeBuilder, SiteContext, SiteDecision};
-pub use hidden::{merge_hidden, visible_part};
 pub use plan_metadata::{NewIs, PlanMetadata, PlanMismatch, UPSTREAM_REASONS, Upstream};
 pub use resource::ResourceDecision;
 pub use rule_selection::{PairRules, PlanRules, ReadRules, type_warnings};
@@ -27,3 +26,4 @@ pub use three_way::join::{JoinedDifference, ThreeNodes, node_at};
 pub use three_way::policy::{PolicyDecision, PolicyStep};
 pub use three_way::stated_changes::{StatedChanges, combined_outcome};
 pub use three_way::{FieldDecision, ThreeSides, ThreeWay};
+pub use undisplayed::{merge_undisplayed, visible_part};

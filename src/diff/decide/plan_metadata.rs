@@ -30,7 +30,7 @@ pub struct PlanMetadata {
     /// Paths of secret values.
     pub secrets: PatternSet,
     /// Paths that the tool does not display, not even their keys: secrets, and values that the user hides.
-    pub hidden: PatternSet,
+    pub undisplayed: PatternSet,
     /// Paths of values that contain placeholders.
     pub redacted: PatternSet,
     /// Paths of which the tool says that only their whitespace changes.
@@ -160,7 +160,7 @@ pub enum MinimumAction {
     None,
     /// The plan creates, destroys or reads the resource, or moves it in or out of state, regardless of values.
     Exactly(Action),
-    /// A lower bound. It is only possible, not definite, if its reason is hidden.
+    /// A lower bound. It is only possible, not definite, if the input does not show its reason.
     AtLeast {
         action: Action,
         certainty: Certainty,

@@ -2,8 +2,8 @@
 
 use super::documents::Documents;
 use super::effect::SiteDecision;
-use super::hidden::visible_part;
 use super::plan_metadata::{PlanMetadata, PlanMismatch};
+use super::undisplayed::visible_part;
 use crate::diff::compare::Differences;
 use crate::schema::Classification;
 use json_diff::diff::DiffSite;
@@ -98,7 +98,7 @@ fn is_equal_member(
         path.find(side).is_some_and(|node| side.kind(node) != NodeKind::Null && !has_opaque(side, node))
     };
     enclosing_elements(path).any(|element| edited.contains(&element))
-        && !plan_metadata.hidden.meet(path)
+        && !plan_metadata.undisplayed.meet(path)
         && is_visible(&documents.old)
         && is_visible(&documents.new)
 }

@@ -4,10 +4,10 @@
 
 use super::documents::Documents;
 use super::effect::{ChangeEffect, OutcomeBuilder, SiteContext, SiteDecision, insert_sorted};
-use super::hidden::merge_hidden;
 use super::option_path::option_path;
 use super::plan_metadata::{MinimumAction, PlanMetadata, PlanMismatch};
 use super::plan_mismatch::plan_mismatch;
+use super::undisplayed::merge_undisplayed;
 use crate::diff::compare::{Difference, Differences, OptionPaths};
 use crate::rules::{Flag, Rules, Word};
 use crate::schema::{
@@ -88,7 +88,7 @@ impl ResourceDecision {
         let pairs = DocumentPairs::new(Rc::clone(&documents.old), Rc::clone(&documents.new), options.dialect);
         let (found, paths) = diff::find(documents.pair(), options.dialect, lists);
         let (mut option_paths, option_problems) = parse_option_paths(&options);
-        option_paths.hidden = plan_metadata.hidden.clone();
+        option_paths.undisplayed = plan_metadata.undisplayed.clone();
 
         let mut differences = Differences::new(pairs, paths, rules, Rc::new(option_paths));
         if found.shifts.iter().any(|list| needs_positions(&differences, &plan_metadata, *list)) {
@@ -135,7 +135,7 @@ impl ResourceDecision {
         let classifications = self.differences.classify_found(sites);
         self.decisions = self.decide_sites(&self.differences);
         self.exempt_consequences();
-        merge_hidden(&mut self.differences, &mut self.decisions, &self.plan_metadata);
+        merge_undisplayed(&mut self.differences, &mut self.decisions, &self.plan_metadata);
 
         self.combined = self.combined_outcome();
         self.plain = if self.differences.rules().have_equality() {

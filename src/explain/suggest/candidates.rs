@@ -46,7 +46,7 @@ pub struct CandidateWord {
     followed_by: Option<EqualityWord>,
     /// Its precondition.
     pub fits: Fits,
-    /// Confidence that no real change is hidden.
+    /// Confidence that no real change is missed.
     pub grade: Grade,
     /// The fact that the user must confirm.
     pub same_if: Option<&'static str>,

@@ -274,8 +274,8 @@ impl Explainer<'_> {
         if let Classification::Same(_) = trial.classification {
             return Some(Trial { words, opened: None });
         }
-        if !terms.iter().any(Term::opens) || self.plan_metadata.hidden.cover(&site.context.path()) {
-            // These keywords expose no new nested values, or ones whose keys are hidden.
+        if !terms.iter().any(Term::opens) || self.plan_metadata.undisplayed.cover(&site.context.path()) {
+            // These keywords expose no new nested values, or ones whose keys are undisplayed.
             return None;
         }
 

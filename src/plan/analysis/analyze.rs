@@ -120,11 +120,12 @@ impl ReviewedPlan {
         let is_cause = |each: &AssessedDifference| revisions.contains_key(&(&each.path, each.kind as u8));
         let is_shown = |each: &AssessedDifference| is_cause(each) || !is_computed(change, reviewed, each);
         // The keys do not cover changes without values, or to the provider, so such resources are grouped by their rows.
-        let grouping = if change.hidden_changes.is_empty() && change.provider_change.is_none() {
-            grouping_keys(reviewed, &differences, is_shown)
-        } else {
-            None
-        };
+        let grouping =
+            if change.printed.valueless_changes.is_empty() && change.pulumi.provider_change.is_none() {
+                grouping_keys(reviewed, &differences, is_shown)
+            } else {
+                None
+            };
 
         let security = self.review_security(index, self.happens(index), reviewed, &differences);
         ResourceAnalysis { differences, attributes, grouping, security }

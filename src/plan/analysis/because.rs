@@ -39,17 +39,17 @@ impl ReviewedPlan {
 
         if matches!(action, Action::Update | Action::Replace) {
             self.add_attribute_causes(index, action, &mut causes);
-            for (path, event) in self.hidden_causes(index).take(MAX_CAUSES) {
-                let hidden = self.hidden_cause(index, path, *event);
-                causes.retain(|because| because.path != hidden.path);
-                causes.push(hidden);
+            for (path, event) in self.valueless_causes(index).take(MAX_CAUSES) {
+                let valueless = self.valueless_cause(index, path, *event);
+                causes.retain(|because| because.path != valueless.path);
+                causes.push(valueless);
             }
             // A new provider can replace a resource whatever else changes, so it must not end up among "2 more".
-            if change.provider_change.is_some() {
+            if change.pulumi.provider_change.is_some() {
                 causes.order_by_key(|because| because.path.as_deref() != Some("provider"));
             }
             if self.has_rival_causes(index) {
-                let is_provider = |path: &str| path == "provider" && change.provider_change.is_some();
+                let is_provider = |path: &str| path == "provider" && change.pulumi.provider_change.is_some();
                 causes.retain(|because| {
                     because.of.is_some() || because.path.as_deref().is_none_or(is_provider)
                 });
@@ -75,8 +75,8 @@ impl ReviewedPlan {
 
         // What is true of every candidate is no guess.
         let attributes = self.causal_attributes(index);
-        let are_all_spurious =
-            change.hidden_changes.is_empty() && attributes.iter().all(CausalAttribute::is_spurious);
+        let are_all_spurious = change.printed.valueless_changes.is_empty()
+            && attributes.iter().all(CausalAttribute::is_spurious);
         if are_all_spurious || attributes.iter().any(|attribute| attribute.fact.is_some()) {
             return false;
         }
@@ -85,14 +85,14 @@ impl ReviewedPlan {
         let is_known = |path: &Path| facts.as_ref().is_some_and(|facts| facts.can_force(path) == Some(true));
         // Another version of the same provider replaces nothing by itself, and an unnamed change may be just that.
         let may_be_upgrade = matches!(
-            change.provider_change.as_deref(),
+            change.pulumi.provider_change.as_deref(),
             Some(ProviderChange::Upgrade(_) | ProviderChange::Unspecified)
         );
         let is_candidate =
             |name: &String| !ATTRIBUTES.identities.contains(name) && (name != "provider" || !may_be_upgrade);
         let candidates: BTreeSet<String> =
             self.cause_paths(index).map(Path::first_name).filter(is_candidate).collect();
-        candidates.len() + usize::from(change.gaps.listed.cut_key.is_some()) > 1
+        candidates.len() + usize::from(change.printed.gaps.listed.cut_key.is_some()) > 1
             && !self.cause_paths(index).any(is_known)
     }
 
@@ -111,7 +111,7 @@ impl ReviewedPlan {
         };
         // A provider that lists the changed paths has disregarded the other inputs that differ.
         let is_named = |attribute: &CausalAttribute| is_named_by_step(change, attribute.path());
-        let has_named = attributes.iter().any(is_named) || !change.hidden_changes.is_empty();
+        let has_named = attributes.iter().any(is_named) || !change.printed.valueless_changes.is_empty();
         let is_candidate = |attribute: &CausalAttribute| !has_named || is_named(attribute);
         let has_plain = attributes
             .iter()
@@ -147,7 +147,7 @@ impl ReviewedPlan {
         if change.changes_secrecy {
             return Some(self.event(index, Event::Sensitivity));
         }
-        if change.provider_change.is_some() && self.is_modified(index) {
+        if change.pulumi.provider_change.is_some() && self.is_modified(index) {
             return Some(self.event(index, Event::Provider));
         }
         if self.has_no_input_change(index) {
@@ -160,10 +160,10 @@ impl ReviewedPlan {
     }
 
     /// The changes without visible values that can cause a resource's action.
-    pub fn hidden_causes(&self, index: ChangeId) -> impl Iterator<Item = &(Path, Event)> {
+    pub fn valueless_causes(&self, index: ChangeId) -> impl Iterator<Item = &(Path, Event)> {
         let change = &self.changes()[index];
         let facts = if change.has_unmarked_cause() { self.inputs.facts_for(&change.r#type) } else { None };
-        change.hidden_causes().filter(move |(path, _)| {
+        change.valueless_causes().filter(move |(path, _)| {
             let is_identity = path.0.len() == 1 && ATTRIBUTES.identities.contains(&path.first_name());
             let can_force = facts.as_ref().and_then(|facts| facts.can_force(path));
             can_force.unwrap_or(!(is_identity && change.has_unmarked_cause()))
@@ -212,7 +212,7 @@ impl ReviewedPlan {
             // An item was inserted before it.
             (Action::Replace | Action::Update, None, Some(_)) => Some(self.event(index, Event::Shifted)),
             _ => {
-                let of = Some(self.changes()[index].stated_move.clone()?);
+                let of = Some(self.changes()[index].cloudformation.stated_move.clone()?);
                 Some(Because { of, ..self.event(index, Event::Renamed) })
             }
         }
@@ -267,8 +267,8 @@ impl ReviewedPlan {
         Because { path: None, event: Some(event), of, by: ChangedBy::Local, probable: false }
     }
 
-    /// Explains a change whose values are hidden by the root of its cascade, or else by `event`.
-    fn hidden_cause(&self, index: ChangeId, path: &Path, event: Event) -> Because {
+    /// Explains a valueless change by the root of its cascade, or else by `event`.
+    fn valueless_cause(&self, index: ChangeId, path: &Path, event: Event) -> Because {
         let source =
             self.inputs.graph.source_of(index, &path.first_name(), &self.inputs.outcomes(&self.resources));
         let of = source.map(|source| self.changes()[self.roots[source]].address.clone());

@@ -68,7 +68,7 @@ fn drop_non_forcing(
     differences: &mut Vec<AssessedDifference>,
 ) {
     // Terraform always marks the cause, so this input is damaged. Only provider facts can choose among the remaining lines.
-    let is_guess = change.is_redacted
+    let is_guess = change.printed.is_redacted
         && change.tool.syntax == ConfigSyntax::Blocks
         && differences.iter().filter(|each| each.class != Classification::Unknown).count() > 1;
     let facts = reviewed.type_facts.as_deref();
@@ -76,7 +76,7 @@ fn drop_non_forcing(
         |each: &AssessedDifference| facts.and_then(|facts| facts.can_force(&each.path)).unwrap_or(!is_guess);
 
     // An upgrade alone replaces nothing, and the facts may describe another version.
-    if matches!(change.provider_change.as_deref(), Some(ProviderChange::Upgrade(_))) {
+    if matches!(change.pulumi.provider_change.as_deref(), Some(ProviderChange::Upgrade(_))) {
         retain_if_any(differences, can_force);
     } else {
         differences.retain(can_force);
@@ -108,9 +108,9 @@ fn retain_if_any(differences: &mut Vec<AssessedDifference>, holds: impl Fn(&Asse
     }
 }
 
-/// Drops differences that a hidden change describes better, and computed attributes that only look like the cause of a replacement.
+/// Drops differences that a valueless change describes better, and computed attributes that only look like the cause of a replacement.
 fn drop_text_artifacts(change: &ResourceChange, differences: &mut Vec<AssessedDifference>) {
-    let hidden: PatternSet = change.hidden_causes().map(|(path, _)| path.clone()).collect();
+    let hidden: PatternSet = change.valueless_causes().map(|(path, _)| path.clone()).collect();
     let configured = if change.has_unmarked_cause() { change.configured.as_ref() } else { None };
     differences.retain(|difference| match (difference.class, difference.cause) {
         (Classification::Unknown, Cause::Contract | Cause::WriteOnly) if hidden.meet(&difference.path) => {

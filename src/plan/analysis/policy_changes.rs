@@ -120,9 +120,9 @@ fn is_as_written(change: &ResourceChange, reviewed: &ReviewedResource, policy: &
     let is_encoded =
         policy.find(side.document).is_some_and(|node| side.document.kind(node) == NodeKind::String);
     let has_placeholder =
-        change.redacted_paths.iter().any(|path| path.contains(policy) || policy.contains(path));
+        change.printed.redacted_paths.iter().any(|path| path.contains(policy) || policy.contains(path));
 
-    !change.reevaluated_properties.contains(&policy.first_name())
+    !change.cloudformation.reevaluated_properties.contains(&policy.first_name())
         && !has_placeholder
         && (is_encoded || !side.is_partial(policy))
 }

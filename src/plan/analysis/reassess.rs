@@ -76,8 +76,8 @@ pub fn shared_doubt(
     documents: &Documents,
     attributes: &[CausalAttribute],
 ) -> Option<&'static str> {
-    let hidden = change.hidden_causes().map(|(path, _)| path);
-    if change.is_provider_upgrade(attributes.iter().map(CausalAttribute::path).chain(hidden)) {
+    let valueless = change.valueless_causes().map(|(path, _)| path);
+    if change.is_provider_upgrade(attributes.iter().map(CausalAttribute::path).chain(valueless)) {
         return Some("Equivalent only if the new provider version behaves the same.");
     }
     respelled_keys(change, documents, attributes)

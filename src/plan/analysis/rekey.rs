@@ -89,6 +89,9 @@ fn key_at(plan: &ReviewedPlan, index: ChangeId, path: &Path) -> Option<String> {
     let json = plan.resource(index)?.recorded(path)?;
     let is_plain =
         json.bytes().all(|byte| (byte.is_ascii_graphic() || byte == b' ') && !b"\\{".contains(&byte));
-    (json.starts_with('"') && is_plain && json.len() <= MAX_KEY_LENGTH && !plan.changes()[index].is_redacted)
+    (json.starts_with('"')
+        && is_plain
+        && json.len() <= MAX_KEY_LENGTH
+        && !plan.changes()[index].printed.is_redacted)
         .then_some(json)
 }

@@ -48,11 +48,11 @@ fn causing_paths<'c>(
     if let ChangeValues::Pair(SideSpans { state_diff: Some(diff), elided: Some(_), .. }) = &change.values {
         listed.extend(diff.iter().map(|(path, kind)| (path, *kind)));
     }
-    let hidden = change.hidden_causes().map(|(path, _)| match listed.get(path) {
+    let valueless = change.valueless_causes().map(|(path, _)| match listed.get(path) {
         Some(DiffKind::Add | DiffKind::AddReplace) => (path, Some(ChangeKind::Add)),
         Some(DiffKind::Delete | DiffKind::DeleteReplace) => (path, Some(ChangeKind::Delete)),
         _ => (path, None),
     });
     let visible = attributes.iter().map(|attribute| (attribute.path(), Some(attribute.difference.kind)));
-    visible.chain(hidden).collect()
+    visible.chain(valueless).collect()
 }

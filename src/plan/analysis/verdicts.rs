@@ -199,7 +199,7 @@ impl ReviewedPlan {
             return Some(ReallyChanges::Yes);
         }
         if self.by_counterpart(index, action).is_some() {
-            let unsure = if change.is_redacted { ReallyChanges::Unknown } else { ReallyChanges::Yes };
+            let unsure = if change.printed.is_redacted { ReallyChanges::Unknown } else { ReallyChanges::Yes };
             return Some(self.moves().verdict(index).unwrap_or(unsure));
         }
 
@@ -211,7 +211,7 @@ impl ReviewedPlan {
         }
 
         let follows_upgrade = change.follows_provider()
-            && matches!(change.provider_change.as_deref(), Some(ProviderChange::Upgrade(_)));
+            && matches!(change.pulumi.provider_change.as_deref(), Some(ProviderChange::Upgrade(_)));
         if follows_upgrade || self.awaited_update(index).is_some() || self.has_no_input_change(index) {
             return Some(ReallyChanges::Unknown);
         }
@@ -220,8 +220,8 @@ impl ReviewedPlan {
 
     /// The paths that cause an action, including those without values.
     pub fn cause_paths(&self, index: ChangeId) -> impl Iterator<Item = &Path> + Clone {
-        let hidden = self.changes()[index].hidden_causes().map(|(path, _)| path);
-        self.causal_attributes(index).iter().map(CausalAttribute::path).chain(hidden)
+        let valueless = self.changes()[index].valueless_causes().map(|(path, _)| path);
+        self.causal_attributes(index).iter().map(CausalAttribute::path).chain(valueless)
     }
 
     /// The resources that supply the unknown values behind an action.
@@ -256,7 +256,7 @@ impl ReviewedPlan {
     /// Whether the provider reports a change although all inputs are visible and equal.
     pub(in crate::plan) fn has_no_input_change(&self, index: ChangeId) -> bool {
         let change = &self.changes()[index];
-        let shows_all_inputs = change.shows_equal_inputs
+        let shows_all_inputs = change.printed.shows_equal_inputs
             || matches!(
                 change.values,
                 ChangeValues::Pair(SideSpans { old: Some(_), new: Some(_), elided: None, .. })
@@ -266,7 +266,7 @@ impl ReviewedPlan {
             self.happens(index) != Action::Update
                 && change.changed_paths.is_none()
                 && !change.is_provider()
-                && !change.shows_equal_inputs
+                && !change.printed.shows_equal_inputs
         };
 
         change.tool.diffs_on_apply

@@ -21,7 +21,7 @@ pub struct Candidates<'c> {
     /// Whether they are inputs of an enclosing module that no reference leads to.
     pub is_inferred: bool,
     /// Whether the plan hides some of the attribute's inputs.
-    pub has_hidden_inputs: bool,
+    pub has_untraced_inputs: bool,
 }
 
 impl<'c> Candidates<'c> {
@@ -53,19 +53,19 @@ impl<'c> Candidates<'c> {
             }
         });
 
-        let has_hidden_inputs = is_dynamic || trace.is_some_and(|trace| trace.is_open);
-        let mut hidden = if is_confirmed {
+        let has_untraced_inputs = is_dynamic || trace.is_some_and(|trace| trace.is_open);
+        let mut untraced = if is_confirmed {
             Vec::new()
         } else {
-            hidden_origins(written, edit, &origins, has_hidden_inputs)
+            untraced_origins(written, edit, &origins, has_untraced_inputs)
         };
-        hidden.retain(|origin| may_have_changed(origin));
-        let is_inferred = !hidden.is_empty();
+        untraced.retain(|origin| may_have_changed(origin));
+        let is_inferred = !untraced.is_empty();
         Some(Candidates {
-            origins: if is_inferred { hidden } else { origins },
+            origins: if is_inferred { untraced } else { origins },
             is_confirmed,
             is_inferred,
-            has_hidden_inputs,
+            has_untraced_inputs,
         })
     }
 
@@ -73,7 +73,7 @@ impl<'c> Candidates<'c> {
     pub fn may_come_from(&self, sources: &[EditSource]) -> bool {
         let is_local = |origin: &&TracedOrigin| origin.value.is_some() && origin.constant.is_none();
         let mut own = self.origins.iter().flat_map(|origin| origin.value.iter().chain(&origin.argument));
-        self.has_hidden_inputs
+        self.has_untraced_inputs
             || self.origins.iter().any(is_local)
             || own.any(|source| sources.contains(source))
     }
@@ -117,14 +117,14 @@ fn is_unrelated_constant(origin: &TracedOrigin, old: &str, new: &str) -> bool {
 
 /// Guesses the module inputs behind an edit when no traced origin has its new value. Empty if there is no good guess.
 /// Plans omit local values and dynamic blocks, which are often computed from the inputs of their module.
-fn hidden_origins<'c>(
+fn untraced_origins<'c>(
     written: &'c WrittenResource,
     edit: &OwnEdit,
     origins: &[&TracedOrigin],
-    has_hidden_inputs: bool,
+    has_untraced_inputs: bool,
 ) -> Vec<&'c TracedOrigin> {
-    let suppliers = suppliers(written, edit, has_hidden_inputs);
-    let may_hide_reference = |module: &str| has_hidden_inputs || uses_local_value(origins, module);
+    let suppliers = suppliers(written, edit, has_untraced_inputs);
+    let may_hide_reference = |module: &str| has_untraced_inputs || uses_local_value(origins, module);
     let enclosing = written.inputs.iter().map(Rc::as_ref).filter(|inputs| may_hide_reference(&inputs.module));
     let modules = enclosing.chain(suppliers.iter().copied());
     if let Some(input) = only_input(modules, &|json| has_new_value(json, edit)) {
@@ -132,7 +132,7 @@ fn hidden_origins<'c>(
     }
 
     // The remaining guesses are weaker, and apply only if tracing found nothing.
-    let is_trace_lost = origins.is_empty() && has_hidden_inputs;
+    let is_trace_lost = origins.is_empty() && has_untraced_inputs;
     if !is_trace_lost {
         return Vec::new();
     }
@@ -168,11 +168,11 @@ fn inputs_named_after_attribute<'c>(written: &'c WrittenResource, edit: &OwnEdit
 fn suppliers<'c>(
     written: &'c WrittenResource,
     edit: &OwnEdit,
-    has_hidden_inputs: bool,
+    has_untraced_inputs: bool,
 ) -> Vec<&'c ModuleInputs> {
     let mut open: Vec<&String> =
         written.trace(&edit.path.0).into_iter().flat_map(|trace| &trace.suppliers).collect();
-    if open.is_empty() && has_hidden_inputs {
+    if open.is_empty() && has_untraced_inputs {
         open.extend(written.inputs.iter().flat_map(|inputs| &inputs.suppliers));
     }
     let mut found: Vec<&ModuleInputs> = Vec::new();

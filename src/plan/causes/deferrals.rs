@@ -120,7 +120,7 @@ impl Deferrals {
 
         let change = stack.change(at);
         let property = attribute.difference.property();
-        let is_hidden = match &change.written {
+        let is_untraced = match &change.written {
             Some(written) if written.properties.contains(&property) => {
                 change.open_references.contains(&property)
             }
@@ -135,7 +135,7 @@ impl Deferrals {
             around.remove(0);
         }
         let nearest = around.iter().rev().find_map(|module| self.by_module.get(module))?;
-        (is_hidden && nearest.len() == 1).then(|| DeferralLink { number: nearest[0], is_inferred: true })
+        (is_untraced && nearest.len() == 1).then(|| DeferralLink { number: nearest[0], is_inferred: true })
     }
 
     pub fn claims<'l>(

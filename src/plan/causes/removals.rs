@@ -61,7 +61,7 @@ fn removed_module(
         gone.find(|(depth, module)| {
             let is_removed_instance = is_stated && module.ends_with(']');
             // `module.name` is two parts.
-            let is_undeclared = change.declared_parts < 2 * depth;
+            let is_undeclared = change.terraform.declared_parts < 2 * depth;
             is_removed_instance || is_undeclared
         })
     };

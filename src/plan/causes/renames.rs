@@ -50,7 +50,7 @@ impl RemainingModules {
         if call == without_instances(new) {
             return self.instances.contains(old);
         }
-        resource.declared_parts >= parts(old).len() || self.calls.contains(&call)
+        resource.terraform.declared_parts >= parts(old).len() || self.calls.contains(&call)
     }
 }
 
@@ -93,7 +93,8 @@ fn claim(
         (old, new) = (before.address.clone(), after.address.clone());
     }
 
-    if let (Some(from), Some(to)) = (&before.construct_path, &after.construct_path)
+    if let (Some(from), Some(to)) =
+        (&before.cloudformation.construct_path, &after.cloudformation.construct_path)
         && from != to
     {
         [old, new] = moved_construct(from, to);

@@ -117,7 +117,8 @@ impl ChangedValues {
 
         let is_lone = |origin: &&TracedOrigin| evidence(origin).is_some_and(|value| value.usages.len() <= 1);
         let lone = changed.first().filter(|origin| is_lone(origin));
-        let has_weak_evidence = !candidates.is_confirmed && (candidates.has_hidden_inputs || lone.is_some());
+        let has_weak_evidence =
+            !candidates.is_confirmed && (candidates.has_untraced_inputs || lone.is_some());
         Traced {
             is_probable: sources.len() > 1 || candidates.is_inferred || has_weak_evidence,
             is_per_instance: candidates.origins.iter().any(|origin| {

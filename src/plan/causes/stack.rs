@@ -41,7 +41,7 @@ impl<'p> StackChanges<'p> {
     pub fn all(plan: &'p ReviewedPlan) -> Vec<StackChanges<'p>> {
         let mut stacks = vec![BTreeMap::<String, Vec<ChangeId>>::new(); plan.inputs.plan.stacks.len()];
         for (index, change) in with_ids(plan.changes()) {
-            if change.section == Section::Planned && change.deferred.is_none() {
+            if change.section == Section::Planned && change.terraform.deferred.is_none() {
                 let all = stacks[change.stack].entry(change.address.clone()).or_default();
                 all.insert(if change.deposed.is_none() { 0 } else { all.len() }, index);
             }

@@ -38,7 +38,7 @@ impl<'e> TracedEdit<'e> {
         let reach = match traced.sources.first() {
             Some(source) if source.kind == EditSourceKind::Argument => Reach::Module,
             Some(source) if source.name.starts_with("var.") => Reach::Derived,
-            None if candidates.is_some_and(|candidates| !candidates.has_hidden_inputs) => Reach::Resource,
+            None if candidates.is_some_and(|candidates| !candidates.has_untraced_inputs) => Reach::Resource,
             _ => Reach::Stack,
         };
         TracedEdit { edit, traced, reach }

@@ -49,8 +49,9 @@ impl ReviewedPlan {
 
     /// Whether the input has all the changed values, and nothing else causes the replacement or says that data is at stake.
     fn is_judged_by_values(&self, change: &ResourceChange) -> bool {
-        let has_other_cause =
-            !change.other_reasons.is_empty() || change.has_unknown_reason || change.provider_change.is_some();
+        let has_other_cause = !change.other_reasons.is_empty()
+            || change.has_unknown_reason
+            || change.pulumi.provider_change.is_some();
         let may_omit_changes =
             change.has_elided_values() && !change.tool.compares_configurations && self.is_partial(change);
         !has_other_cause && !may_omit_changes && !change.is_type_inferred && change.is_stateful != Some(true)
@@ -59,9 +60,9 @@ impl ReviewedPlan {
     fn keeps_series(&self, id: ChangeId, routine: &RoutineType) -> bool {
         let change = &self.changes()[id];
         let differences = self.analysis(id).differences.iter().filter(|each| each.class.has_effect());
-        let hidden = change.hidden_changes.iter().map(|(path, _)| path);
+        let valueless = change.printed.valueless_changes.iter().map(|(path, _)| path);
 
-        let mut changed = differences.map(|each| &each.path).chain(hidden).chain(&change.replace_paths);
+        let mut changed = differences.map(|each| &each.path).chain(valueless).chain(&change.replace_paths);
         !changed.any(|path| routine.names_series(&path.first_name()))
     }
 
@@ -100,7 +101,7 @@ impl ReviewedPlan {
             .clone()
             .any(|(_, other)| routine.is_shared_by(&other.r#type) && may_refer_to(other, change));
         // A list has no outputs.
-        let may_be_exported = change.may_be_exported.unwrap_or_else(|| {
+        let may_be_exported = change.cloudformation.may_be_exported.unwrap_or_else(|| {
             change.tool.lists_own_resources
                 || neighbors
                     .any(|(index, other)| other.section == Section::Output && self.becomes_unknown(index))
@@ -109,8 +110,8 @@ impl ReviewedPlan {
     }
 
     fn becomes_unknown(&self, output: ChangeId) -> bool {
-        let is_hidden = |class| matches!(class, Classification::Unknown | Classification::Masked);
-        self.happens(output) == Action::Update && self.rows(output).iter().any(|row| is_hidden(row.class))
+        let is_unknown = |class| matches!(class, Classification::Unknown | Classification::Masked);
+        self.happens(output) == Action::Update && self.rows(output).iter().any(|row| is_unknown(row.class))
     }
 }
 

@@ -111,14 +111,15 @@ fn valueless_rows(
     reviewed: &ReviewedResource,
     differences: &[AssessedDifference],
 ) -> Vec<DiffRow> {
-    let listed = &change.gaps.listed;
-    if change.hidden_changes.is_empty() && listed.cut_key.is_none() {
+    let listed = &change.printed.gaps.listed;
+    if change.printed.valueless_changes.is_empty() && listed.cut_key.is_none() {
         return Vec::new();
     }
 
     let with_row: PatternSet = differences.iter().map(|difference| difference.path.clone()).collect();
     let paths: IndexSet<String> = change
-        .hidden_changes
+        .printed
+        .valueless_changes
         .iter()
         .filter(|(path, event)| *event == Event::ValueHidden && !with_row.meet(path))
         .map(|(path, _)| visible_part(path, &reviewed.decision().plan_metadata).to_string())
@@ -164,7 +165,7 @@ fn valueless_row(path: String) -> DiffRow {
 
 /// Names the old and the new provider of a resource. The name of a default provider has its version.
 fn provider_row(change: &ResourceChange, reviewed: &ReviewedResource) -> Option<DiffRow> {
-    let AddressMove { from, to } = change.provider_change.as_deref()?.names()?;
+    let AddressMove { from, to } = change.pulumi.provider_change.as_deref()?.names()?;
     let (masking, rules) = (&reviewed.explained.masking, reviewed.decision().differences.rules());
     let path = Path(vec![Step::Key("provider".to_owned())]);
     let shown = |name: &str| {

@@ -84,7 +84,7 @@ fn split_index(path: &str) -> Option<(&str, &str)> {
     path.split_once('.').filter(|(index, _)| index.is_empty() || index.starts_with('['))
 }
 
-/// `None` if a value is hidden, or a statement is no object.
+/// `None` if a value is hidden or redacted, or a statement is no object.
 fn statements_of(policy: &str, values: &[AttributeValue], document: &Document) -> Option<Vec<Statement>> {
     let mut statements: IndexMap<&str, Statement> = IndexMap::new();
     for AttributeValue { path, value, .. } in values {

@@ -2,7 +2,7 @@
 
 use super::rows::{mark_computed_blocks, mark_rows};
 use super::swap_rows::complete_swap;
-use crate::model::{ATTRIBUTES, ChangeValues, ResourceChange, SideSpans};
+use crate::model::{ATTRIBUTES, ChangeValues, PulumiDetails, ResourceChange, SideSpans};
 use crate::plan::ReviewedPlan;
 use crate::plan::evaluate::resource::DependencyEffects;
 use crate::plan::id::ChangeId;
@@ -135,7 +135,10 @@ fn as_update(old: &ResourceChange, new: &ResourceChange) -> Option<ResourceChang
         changed_paths: None,
         // The marks of one resource do not know the indexes of the other.
         secrets: old.secrets.iter().chain(&new.secrets).map(Path::with_wildcards).collect(),
-        hidden_paths: [&old.hidden_paths[..], &new.hidden_paths].concat(),
+        pulumi: PulumiDetails {
+            undisplayed_paths: [&old.pulumi.undisplayed_paths[..], &new.pulumi.undisplayed_paths].concat(),
+            ..new.pulumi.clone()
+        },
         ..new.clone()
     })
 }
@@ -157,7 +160,7 @@ fn is_read_only(row: &DiffRow, reviewed: &ReviewedResource) -> bool {
 /// Whether the old value is an identifier that every new object gets anew.
 fn is_generated(row: &DiffRow, old: &ResourceChange, new: &ResourceChange) -> bool {
     let text = row.old.as_ref().and_then(|value| value.text.as_deref()).map(|json| json.trim_matches('"'));
-    let is_construct_path = text.is_some() && text == old.construct_path.as_deref();
+    let is_construct_path = text.is_some() && text == old.cloudformation.construct_path.as_deref();
     // An address that is updated in place still shows the identifier of the object that it holds now.
     let is_occupied = new.stated_action() == Some(Action::Update);
     let is_identifier = ATTRIBUTES.identities.contains(&row.path) && (row.new.is_none() || is_occupied);

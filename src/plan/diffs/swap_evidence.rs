@@ -33,8 +33,11 @@ impl Identity {
             words(name).into_iter().filter(|word| !is_common(word)).collect()
         };
 
-        let address =
-            change.construct_name.clone().unwrap_or_else(|| format!("{} {}", place.name, place.key));
+        let address = change
+            .cloudformation
+            .construct_name
+            .clone()
+            .unwrap_or_else(|| format!("{} {}", place.name, place.key));
         let is_role = |each: &&AttributeValue| each.path == "role" && each.value.r#type == ValueType::String;
         let object_name = plan.object_name(id);
         Identity {

@@ -76,8 +76,9 @@ fn buckets_of(plan: &ReviewedPlan, is_paired: &dyn Fn(ChangeId) -> bool) -> Vec<
 
     let mut buckets: IndexMap<(usize, String, &str), Bucket> = IndexMap::new();
     for (index, change) in with_ids(plan.changes()) {
-        let is_current =
-            change.section == Section::Planned && change.deposed.is_none() && change.deferred.is_none();
+        let is_current = change.section == Section::Planned
+            && change.deposed.is_none()
+            && change.terraform.deferred.is_none();
         let is_candidate = is_destroyed(index) || plan.happens(index) == Action::Create;
         let is_object = !change.r#type.is_empty() && !change.is_component;
         if !is_current || !is_candidate || !is_object || is_paired(index) {

@@ -55,7 +55,7 @@ impl ChangedPaths {
         for path in rows.iter().filter_map(|row| Path::parse(&row.path, PathSyntax::Own).ok()) {
             changed.add(&path);
         }
-        for (path, _) in &change.hidden_changes {
+        for (path, _) in &change.printed.valueless_changes {
             changed.add(path);
         }
         changed
@@ -94,7 +94,7 @@ fn is_stated(
     }
 
     let is_marker = path.keys().any(|key| key == HIDDEN);
-    let is_partial = attribute.value.is_excerpt.is_some() || change.inexact_paths.contains(path);
+    let is_partial = attribute.value.is_excerpt.is_some() || change.printed.inexact_paths.contains(path);
     let lacks_index = prefixes(path).any(|list| reviewed.omits_indexes(&list));
 
     !is_marker && !is_partial && !lacks_index

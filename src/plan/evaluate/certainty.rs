@@ -42,7 +42,7 @@ pub fn certainty(
 
 /// Whether the action stands however the unknown values turn out.
 fn has_known_reason(change: &ResourceChange, decision: &ResourceDecision) -> bool {
-    if !change.other_reasons.is_empty() || change.hidden_causes().next().is_some() {
+    if !change.other_reasons.is_empty() || change.valueless_causes().next().is_some() {
         return true;
     }
 

@@ -114,7 +114,7 @@ pub fn decide(
         r#type: Some(change.r#type.clone()),
         old_is: Some(change.old_is()),
         dialect: change.tool.dialect,
-        ignore_changes: change.ignore_changes.clone(),
+        ignore_changes: change.pulumi.ignore_changes.clone(),
         reveal: options.reveal.clone(),
         limits: options.limits,
         ..Options::default()
@@ -170,11 +170,12 @@ fn plan_metadata(
         type_facts.iter().flat_map(|facts| facts.sensitive_paths(&[&documents.old, &documents.new]));
     // A rule such as `keyed` can pair a marked element with any other.
     let is_rematched = rules.rules().iter().any(|rule| rule.words.iter().any(Term::is_of_containers));
-    let widens_marks = change.secrets_follow_moves && is_rematched;
+    let widens_marks = change.terraform.secrets_follow_moves && is_rematched;
     let marked =
         change.secrets.iter().map(|path| if widens_marks { path.with_wildcards() } else { path.clone() });
     let secrets: Vec<Path> = marked.chain(sensitive).collect();
-    let reformatted = change.hidden_changes.iter().filter(|(_, event)| *event == Event::Reformatted);
+    let reformatted =
+        change.printed.valueless_changes.iter().filter(|(_, event)| *event == Event::Reformatted);
 
     PlanMetadata {
         stated: if is_sum { None } else { change.stated.as_ref().map(|stated| stated.action) },
@@ -183,16 +184,16 @@ fn plan_metadata(
         changed_paths: change.changed_paths.as_ref().map(|names| names.iter().cloned().collect()),
         marked_nulls: marked_nulls(change, documents),
         marks_whole_elements: change.tool.marks_whole_elements,
-        hidden: secrets
+        undisplayed: secrets
             .iter()
-            .chain(&change.hidden_paths)
+            .chain(&change.pulumi.undisplayed_paths)
             .cloned()
             .chain(secrets.iter().flat_map(unmarked_copies))
             .collect(),
         secrets: secrets.into_iter().collect(),
-        redacted: change.redacted_paths.iter().cloned().collect(),
+        redacted: change.printed.redacted_paths.iter().cloned().collect(),
         reformatted: reformatted.map(|(path, _)| path.clone()).collect(),
-        secrets_follow_moves: change.secrets_follow_moves,
+        secrets_follow_moves: change.terraform.secrets_follow_moves,
         configured: change.configured.clone(),
         new_is: match change.section {
             Section::Output => NewIs::Output,
@@ -217,13 +218,13 @@ fn plan_metadata(
     }
 }
 
-/// The hidden changes at which one side has a null, and the other has nothing.
+/// The valueless changes at which one side has a null, and the other has nothing.
 fn marked_nulls(change: &ResourceChange, documents: &Documents) -> PatternSet {
     let is_lone_null = |path: &&Path| {
         let kinds = [&documents.old, &documents.new].map(|side| path.find(side).map(|node| side.kind(node)));
         matches!(kinds, [Some(json::NodeKind::Null), None] | [None, Some(json::NodeKind::Null)])
     };
-    change.hidden_changes.iter().map(|(path, _)| path).filter(is_lone_null).cloned().collect()
+    change.printed.valueless_changes.iter().map(|(path, _)| path).filter(is_lone_null).cloned().collect()
 }
 
 /// The facts that apply to each change, without the resource-level ones.
@@ -290,7 +291,7 @@ pub fn documents(plan: &Plan, change: &ResourceChange, limits: Limits) -> Result
     let new = overlay(new, unknown.as_ref());
     let [old, new] = [old, new]
         .map(|side| side.and_then(|side| overlay(Some(side), elided.as_ref())).map_or_else(none, Rc::new));
-    let gaps = change.has_elided_values().then(|| Rc::new(change.gaps.clone()));
+    let gaps = change.has_elided_values().then(|| Rc::new(change.printed.gaps.clone()));
     Ok(Documents { gaps, ..Documents::new(old, new) })
 }
 
@@ -324,7 +325,7 @@ fn consequences(plan: &Plan, documents: &Documents, change: &ResourceChange) -> 
     let is_set = |key: &str| match &change.configured {
         Some(set) => set.contains(key),
         // Without the configuration, assume that computed values are unknown after every change.
-        None => !change.unknown_is_computed,
+        None => !change.terraform.unknown_is_computed,
     };
     let members = new.members(new.root()).filter(|member| is_unknown(member.value));
     let keys = members.map(|member| new.text(member.key)).filter(|key| !is_set(key));
@@ -343,7 +344,8 @@ fn described(
     let order = change.stated.as_ref().and_then(|stated| stated.order);
     let delete_first = order == Some(ReplaceOrder::DeleteFirst);
     // The provider's `stables` override rules.
-    let answered = change.calls.iter().rev().map(|call| &call.stables).find(|stables| !stables.is_empty());
+    let answered =
+        change.pulumi.calls.iter().rev().map(|call| &call.stables).find(|stables| !stables.is_empty());
 
     let mut happens = change
         .stated
@@ -359,13 +361,13 @@ fn described(
         id: index.into(),
         stack: plan.stacks[change.stack].name.clone(),
         address: change.address.clone(),
-        construct_path: change.construct_path.clone(),
-        construct_name: change.construct_name.clone(),
+        construct_path: change.cloudformation.construct_path.clone(),
+        construct_name: change.cloudformation.construct_name.clone(),
         template_form: (change.tool.template_form)(&change.r#type),
         r#type: change.r#type.clone(),
         previous_address: change.previous_address.clone(),
         deposed: change.deposed.clone(),
-        deferred: change.deferred.clone(),
+        deferred: change.terraform.deferred.clone(),
         happens,
         verdict: Verdict {
             delete_before_replace: replaces && (resource.verdict.delete_before_replace || delete_first),

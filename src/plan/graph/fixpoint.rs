@@ -137,7 +137,7 @@ impl PlanInputs {
         let has_open_unknowns = |change: &ResourceChange| {
             change.section == Section::Planned
                 && change.configured.is_none()
-                && change.unknown_is_computed
+                && change.terraform.unknown_is_computed
                 && !change.unknown.is_empty()
         };
         let others_change = |index: ChangeId| {

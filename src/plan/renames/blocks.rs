@@ -91,7 +91,7 @@ impl<'o> Blocks<'o> {
     /// Why Terraform would reject or ignore the move of one object.
     pub fn obstacle(&self, object: ChangeId, slot: ChangeId) -> Option<MoveDoubt> {
         let [from, to] = [object, slot].map(|index| &self.objects.changes()[index]);
-        if from.is_redacted || to.is_redacted {
+        if from.printed.is_redacted || to.printed.is_redacted {
             return Some(MoveDoubt::MaskedValues);
         }
         if from.tool.syntax != ConfigSyntax::Blocks {
@@ -162,7 +162,7 @@ impl<'o> Blocks<'o> {
             // A resource that is configured and removed is in a module instance that is gone.
             let is_innermost = address_parts(&change.address).len() == length + 2;
             let is_instance_gone = is_instance && is_innermost && change.written.is_some();
-            let is_gone = change.declared_parts < length || is_instance_gone;
+            let is_gone = change.terraform.declared_parts < length || is_instance_gone;
             let slot = matching.destination[*object].filter(|slot| slot.doubt.is_none() || slot.has_siblings);
             let rest = slot.and_then(|slot| changes[slot.change].address.strip_prefix(to));
             is_gone

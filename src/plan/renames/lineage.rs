@@ -75,8 +75,8 @@ impl Placement<'_, '_> {
             slots.push(if suppliers.is_empty() { sources } else { suppliers });
         }
 
-        let is_input =
-            !self.slot.change.unknown_is_computed || ATTRIBUTES.triggers.contains(&unknown.property);
+        let is_input = !self.slot.change.terraform.unknown_is_computed
+            || ATTRIBUTES.triggers.contains(&unknown.property);
         Needs { is_untraced: !is_traced && (is_input || is_forced || !slots.is_empty()), slots }
     }
 
@@ -138,13 +138,13 @@ impl Placement<'_, '_> {
         });
 
         // A local value or a data source hides the references behind it.
-        let has_hidden_references = change.open_references.contains(property)
+        let has_untraced_references = change.open_references.contains(property)
             || references().next().is_none()
             || self
                 .changing_sources(property)
                 .iter()
                 .any(|(_, sources)| self.objects.action(sources[0]) == Some(Action::Read));
-        if reference.is_none() && !has_hidden_references {
+        if reference.is_none() && !has_untraced_references {
             return ParentChoice::Other;
         }
 

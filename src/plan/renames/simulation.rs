@@ -92,7 +92,7 @@ fn conditions(objects: &Objects, matching: &Matching, slot: ChangeId, assume: As
     let change = &objects.changes()[slot];
     let is_moved = object != slot;
     let action = objects.action(slot)?;
-    if objects.changes()[object].is_tainted {
+    if objects.changes()[object].terraform.is_tainted {
         return None;
     }
     if is_moved && let Some(rename) = &objects.changes()[object].rename {

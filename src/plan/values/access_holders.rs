@@ -39,7 +39,7 @@ impl ReviewedPlan {
             _ => side(true),
         }?;
 
-        for address in change.attaching_holders.as_ref()? {
+        for address in change.cloudformation.attaching_holders.as_ref()? {
             let reference = format!("${{{address}}}");
             if !references.contains(&reference) {
                 references.push(reference);
@@ -68,9 +68,9 @@ impl ReviewedPlan {
     }
 
     fn resource_as_holder(&self, index: ChangeId) -> AccessHolder {
-        let ResourceChange { address, construct_name, .. } = &self.changes()[index];
+        let ResourceChange { address, cloudformation, .. } = &self.changes()[index];
         AccessHolder {
-            name: construct_name.as_ref().unwrap_or(address).clone(),
+            name: cloudformation.construct_name.as_ref().unwrap_or(address).clone(),
             address: Some(address.clone()),
             is_new: self.happens(index) == Action::Create,
         }

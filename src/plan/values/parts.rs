@@ -183,7 +183,7 @@ impl ReviewedPlan {
     fn keeps_secret_content(&self, index: ChangeId) -> bool {
         let change = &self.changes()[index];
         let is_version = self.happens(index) == Action::Replace && change.r#type.ends_with("secret_version");
-        if !is_version || change.has_elided_values() || change.is_redacted {
+        if !is_version || change.has_elided_values() || change.printed.is_redacted {
             return false;
         }
 

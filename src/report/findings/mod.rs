@@ -9,7 +9,7 @@ use super::differences::AssessedDifference;
 use super::explained_decision::ExplainedDecision;
 use crate::diagnostics::range;
 use crate::diff::compare::{Differences, ListAlignment};
-use crate::diff::decide::{Documents, SiteContext, SiteDecision, merge_hidden};
+use crate::diff::decide::{Documents, SiteContext, SiteDecision, merge_undisplayed};
 use crate::explain::{
     self, Alignment, Assessment, Assessor, Explanation, RuleSuggestion, SiteExplanation, SuggestedRule,
 };
@@ -71,7 +71,7 @@ impl ExplainedDecision {
     }
 
     /// Assesses the differences inside a value that was compared again. `is_paired` keeps a list's elements from being grouped.
-    /// As in the resource's own comparison, those inside a hidden value are merged, so that no path shows its keys.
+    /// As in the resource's own comparison, those inside an undisplayed value are merged, so that no path shows its keys.
     pub fn assess_inner(
         &self,
         documents: &Documents,
@@ -79,7 +79,7 @@ impl ExplainedDecision {
         is_paired: bool,
     ) -> Vec<AssessedDifference> {
         let mut decisions = self.decision.decide_sites(inner);
-        merge_hidden(inner, &mut decisions, &self.decision.plan_metadata);
+        merge_undisplayed(inner, &mut decisions, &self.decision.plan_metadata);
 
         let used = Vec::from_iter(is_paired.then(|| Term::new(Word::Equality(EqualityWord::Set), "")));
         let reader = FindingReader {

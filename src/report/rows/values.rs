@@ -25,8 +25,8 @@ pub fn row_values(reviewed: &ReviewedResource, context: &SiteContext) -> [Option
             continue;
         }
 
-        let is_hidden_whole = shown.text.is_none() && shown.redacted_text.is_none();
-        if is_hidden_whole && is_element && !reviewed.has_positional_scope(&context.path()) {
+        let is_redacted_whole = shown.text.is_none() && shown.redacted_text.is_none();
+        if is_redacted_whole && is_element && !reviewed.has_positional_scope(&context.path()) {
             shown.redacted_text = masking.by_member(context, value);
         } else if shown.text.is_some() && (is_element || value.is_opaque()) {
             // In a block of zero values, an empty member may be what the provider does not read back.

@@ -146,12 +146,12 @@ impl ChangedValue<'_> {
     /// A credential on either side hides both, because the other may be its predecessor.
     fn sentence(&self, kind: NameKind, may_be_secret: bool) -> String {
         let path = if self.keys.is_empty() { "It".to_owned() } else { quoted(&self.keys.join(".")) };
-        let is_hidden =
+        let is_redacted =
             kind == NameKind::Data || self.sides.iter().any(|side| !credentials_of(side, kind).is_empty());
         let [old, new] = self.sides.map(|side| quoted(&side.to_json()));
 
         match self.sides {
-            _ if is_hidden => format!("{path} changes (sensitive value)"),
+            _ if is_redacted => format!("{path} changes (sensitive value)"),
             _ if may_be_secret => format!("{path} changes (not shown, because it may be a credential)"),
             [Expr::Absent, _] => format!("{path} is set to {new}"),
             [_, Expr::Absent] => format!("{path} was {old}, and is removed"),

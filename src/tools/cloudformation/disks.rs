@@ -28,8 +28,8 @@ pub fn settings(instance: &Definition) -> Settings {
             && !is_root(mapping)
             && deletes_volume(mapping) == Truth::Yes
     });
-    let is_hidden = matches!(mappings, Expr::Unknown | Expr::Text(_));
-    if deletes_data > Truth::No || is_hidden {
+    let is_unreadable = matches!(mappings, Expr::Unknown | Expr::Text(_));
+    if deletes_data > Truth::No || is_unreadable {
         // An empty setting is unknown.
         let value = if is_certain { "true" } else { "" };
         settings.insert("ebs_block_device.delete_on_termination".into(), value.into());

@@ -8,7 +8,10 @@ use super::sdk_calls::makes_unknown_call;
 use super::transition::{Definition, Transition, Transitions};
 use super::value::{Expr, split_reference};
 use super::{access, constructs, disks, renames, revisions, warnings};
-use crate::model::{ChangeValues, Dependency, OldObject, Rename, ResourceChange, Section, SideSpans, Truth};
+use crate::model::{
+    ChangeValues, CloudFormationDetails, Dependency, OldObject, Rename, ResourceChange, Section, SideSpans,
+    Truth,
+};
 use crate::schema::{Action, Certainty, Event, LinkKind, ReplaceOrder, Stated};
 use crate::tools::common::builder::PlanBuilder;
 use json_diff::path::{Path, Step};
@@ -34,11 +37,11 @@ impl StackEmitter<'_> {
         let mut renames = renames::find(resources, &mut builder.problems).into_iter();
         for (resource, name) in all.iter().zip(names) {
             let mut change = self.describe(resource);
-            change.construct_name = name;
+            change.cloudformation.construct_name = name;
             change.next_version = successors.get(resource.id.as_str()).and_then(|id| index_of(id));
-            change.attaching_holders = access::attaching_holders(resource, &all, outputs);
-            change.reevaluated_properties = self.reevaluated_properties(resource);
-            change.may_be_exported = revisions::may_be_exported(resource, outputs);
+            change.cloudformation.attaching_holders = access::attaching_holders(resource, &all, outputs);
+            change.cloudformation.reevaluated_properties = self.reevaluated_properties(resource);
+            change.cloudformation.may_be_exported = revisions::may_be_exported(resource, outputs);
             change.rename = renames.next().flatten().map(|rename| Rename { to: first + rename.to, ..rename });
             if let Some((_, false)) = warnings::cleanup_target(resource, resources) {
                 change.old_object = OldObject::Absent;
@@ -80,7 +83,10 @@ impl StackEmitter<'_> {
 
         ResourceChange {
             stack: self.stack,
-            construct_path: construct_path.map(str::to_owned),
+            cloudformation: CloudFormationDetails {
+                construct_path: construct_path.map(str::to_owned),
+                ..CloudFormationDetails::default()
+            },
             stated: Some(Stated {
                 reasons: reasons(resource),
                 order: replace_order(resource),
@@ -144,10 +150,10 @@ impl StackEmitter<'_> {
         let [old, new] = [old, new].map(|side| side.map(|side| flatten(side, resource)).unwrap_or_default());
         let mut sides = self.values(builder, &mut change.secrets, [&old, &new]);
         if !resource.has_values {
-            let hidden =
+            let valueless =
                 resource.changed.keys().filter(|name| old.get(name).is_absent() && new.get(name).is_absent());
-            change.hidden_changes =
-                hidden.map(|name| (Path(vec![Step::Key(name.clone())]), Event::ValueHidden)).collect();
+            change.printed.valueless_changes =
+                valueless.map(|name| (Path(vec![Step::Key(name.clone())]), Event::ValueHidden)).collect();
             sides.elided = Some(builder.empty);
         }
         change.values = ChangeValues::Pair(sides);

@@ -17,12 +17,12 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct Bindings {
     pub values: Fields,
     /// Supplied `NoEcho` values. They decide conditions, but never enter a property.
-    hidden: Fields,
+    no_echo: Fields,
 }
 
 impl Bindings {
     pub fn reveal<'v>(&'v self, value: &'v Expr) -> &'v Expr {
-        if let Expr::Parameter(name) = value { self.hidden.get(name).unwrap_or(value) } else { value }
+        if let Expr::Parameter(name) = value { self.no_echo.get(name).unwrap_or(value) } else { value }
     }
 }
 
@@ -121,7 +121,7 @@ impl StackParameters {
     ) {
         for ((bindings, declaration), mut value) in self.bindings.iter_mut().zip(declarations).zip(values) {
             if is_secret && let Some(secret) = value.take() {
-                bindings.hidden.insert(name.to_owned(), secret);
+                bindings.no_echo.insert(name.to_owned(), secret);
             }
             if !declaration.is_absent() {
                 let value = value.unwrap_or_else(|| Expr::Parameter(name.to_owned()));

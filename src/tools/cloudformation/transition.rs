@@ -282,8 +282,8 @@ impl<'s> Transition<'s> {
         let side = self.latest();
         let values =
             Expr::List(self.name_properties().iter().map(|name| side.properties.get(name).clone()).collect());
-        let is_hidden = |value: &Expr| *value == Expr::Unknown || value.scalar() == Some("****");
-        (!values.items().is_empty() && !values.contains(&is_hidden))
+        let is_unreadable = |value: &Expr| *value == Expr::Unknown || value.scalar() == Some("****");
+        (!values.items().is_empty() && !values.contains(&is_unreadable))
             .then(|| side.r#type.clone() + &values.to_json())
     }
 }

@@ -74,10 +74,10 @@ fn planned_change(builder: &mut PlanBuilder, resource: &ResourceCalls) -> Resour
     let mut change = ResourceChange::new(&PROFILE, Section::Planned, urn.clone(), r#type);
     change.secrets = secret_outputs.iter().map(|name| Path(vec![Step::Key(name.clone())])).collect();
 
-    change.calls = calls.iter().map(|call| call.logged(builder)).collect();
+    change.pulumi.calls = calls.iter().map(|call| call.logged(builder)).collect();
     for (index, call) in calls.iter().enumerate().filter(|(index, _)| Some(*index) != diff) {
         if call.method == ProviderMethod::Diff && call.end() == CallEnd::Answered {
-            change.calls[index].values = DiffExchange::read(builder, *call, &change.r#type).values;
+            change.pulumi.calls[index].values = DiffExchange::read(builder, *call, &change.r#type).values;
         }
     }
 
@@ -139,7 +139,7 @@ fn add_diff_response(builder: &mut PlanBuilder, change: &mut ResourceChange, cal
     let stated = engine_action(calls, index, answer.as_ref().and_then(stated));
     let is_same = stated.as_ref().is_some_and(|stated| stated.action == Action::NoOp);
 
-    change.calls[index].values = values.clone();
+    change.pulumi.calls[index].values = values.clone();
     change.stated = stated;
     change.replace_paths = if is_same { Vec::new() } else { reasons.replace_paths(&inputs) };
     change.changed_paths = if is_same { Some(Vec::new()) } else { reasons.changed_paths(&inputs) };

@@ -38,7 +38,7 @@ pub struct ResourceState {
     /// The paths of the outputs whose values are marked as secret.
     pub marked_outputs: Vec<Path>,
     /// The paths of the `hideDiffs` option.
-    pub hidden_diffs: Vec<String>,
+    pub undisplayed: Vec<String>,
     /// The provider reference.
     pub provider: Option<Span>,
     /// The `replacementTrigger` value.
@@ -117,7 +117,7 @@ impl ResourceState {
             secret_outputs: state.texts("additionalSecretOutputs"),
             marked_outputs: Vec::new(),
             // Events use the plural, and checkpoints the singular.
-            hidden_diffs: [state.texts("hideDiffs"), state.texts("hideDiff")].concat(),
+            undisplayed: [state.texts("hideDiffs"), state.texts("hideDiff")].concat(),
             provider: state.get("provider").map(Cursor::span),
             trigger: state.get("replacementTrigger").map(Cursor::span),
             marks: MARKS.iter().filter(|(_, is_set)| is_set(state)).map(|(mark, _)| *mark).collect(),
@@ -260,8 +260,8 @@ pub fn secrets(old: Option<&ResourceState>, new: Option<&ResourceState>) -> Vec<
 }
 
 /// The paths whose differences Pulumi does not display.
-pub fn hidden_paths(old: Option<&ResourceState>, new: Option<&ResourceState>) -> Vec<Path> {
-    let paths = old.into_iter().chain(new).flat_map(|state| &state.hidden_diffs);
+pub fn undisplayed_paths(old: Option<&ResourceState>, new: Option<&ResourceState>) -> Vec<Path> {
+    let paths = old.into_iter().chain(new).flat_map(|state| &state.undisplayed);
     paths.filter_map(|path| Path::parse(path, PathSyntax::Engine).ok()).collect()
 }
 

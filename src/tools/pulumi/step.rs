@@ -5,12 +5,12 @@ use super::profile::{IMPORT_REASON, PROFILE};
 use super::reasons::{DiffReasons, Inputs};
 use super::stacks::{STACK, assign_stacks, stack_of};
 use super::state::{
-    MemberSpans, ResourceState, StateMark, changed_provider, exported_values, hidden_paths, input_sides,
-    members, old_object, output_sides, secrets, settings, stack_outputs, unchanged, unknown,
+    MemberSpans, ResourceState, StateMark, changed_provider, exported_values, input_sides, members,
+    old_object, output_sides, secrets, settings, stack_outputs, unchanged, undisplayed_paths, unknown,
 };
 use super::urn::type_in;
-use crate::model::{ChangeValues, ResourceChange, Section};
-use crate::schema::{Action, DiffKind, Event, PropertyDiff, RemovedProtection, ReplaceOrder, Stated};
+use crate::model::{ChangeValues, Printing, PulumiDetails, ResourceChange, Section};
+use crate::schema::{Action, DiffKind, PropertyDiff, RemovedProtection, ReplaceOrder, Stated};
 use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
 use indexmap::IndexMap;
@@ -222,7 +222,10 @@ impl PreviewStep {
             values: ChangeValues::Pair(output_sides(builder, old, new)),
             changed_paths: self.reasons.changed_paths(&inputs),
             secrets: secrets(old, new),
-            hidden_paths: hidden_paths(old, new),
+            pulumi: PulumiDetails {
+                undisplayed_paths: undisplayed_paths(old, new),
+                ..PulumiDetails::default()
+            },
             ..ResourceChange::new(&PROFILE, Section::Drift, self.urn, self.r#type)
         }
     }
@@ -423,7 +426,7 @@ fn resource_change(
 
     ResourceChange {
         is_component: step.is_component,
-        hidden_changes: outputs.into_iter().map(|path| (path, Event::ValueHidden)).collect(),
+        printed: Printing::without_values(outputs),
         previous_address: step.previous_urn().map(str::to_owned),
         deposed: step.deposed_id().map(str::to_owned),
         stated: stated(builder.source, step, order),
@@ -432,10 +435,13 @@ fn resource_change(
         has_unknown_reason: is_replaced && step.reasons.is_ambiguous(&inputs),
         // In a `same` step, masked values are unchanged too.
         changed_paths: if is_same { Some(Vec::new()) } else { step.reasons.changed_paths(&inputs) },
-        hidden_paths: hidden_paths(old, new),
         unknown: builder.shared_unknown(unknown(builder, &inputs.new)),
         dependencies: new.or(old).map(|state| state.dependencies.clone()).unwrap_or_default(),
-        provider_change: changed_provider(builder, old, new),
+        pulumi: PulumiDetails {
+            provider_change: changed_provider(builder, old, new),
+            undisplayed_paths: undisplayed_paths(old, new),
+            ..PulumiDetails::default()
+        },
         old_object: old_object(old),
         is_removal_requested: old.is_some_and(|old| old.has(StateMark::External)),
         exported_values: exported_values(old),

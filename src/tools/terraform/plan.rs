@@ -6,7 +6,7 @@ use super::sensitive::SensitiveMarks;
 use super::{locals, secrets, state, triggers};
 use crate::model::address::type_in;
 use crate::model::address::without_instances;
-use crate::model::{ChangeValues, OldObject, ResourceChange, Section, SideSpans};
+use crate::model::{ChangeValues, OldObject, ResourceChange, Section, SideSpans, TerraformDetails};
 use crate::schema::{Action, Event, ReplaceOrder, Stated};
 use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
@@ -108,7 +108,9 @@ fn read_planned(builder: &mut PlanBuilder, top: Cursor, configuration: &Configur
         let change = resource(builder, change, Section::Planned);
         let deferred = Some(deferred.text_of("reason").unwrap_or_else(|| "unknown".to_owned()));
         if let Some(change) = change {
-            builder.changes.push(ResourceChange { deferred, ..configuration.applied_to(change) });
+            let mut change = configuration.applied_to(change);
+            change.terraform.deferred = deferred;
+            builder.changes.push(change);
         }
     }
 }
@@ -162,7 +164,7 @@ fn mark_tainted(builder: &mut PlanBuilder, top: Cursor) {
     let tainted = state::resources(&outline).filter(|each| each.flag("tainted") && !each.has("deposed_key"));
     let tainted: BTreeSet<String> = tainted.filter_map(|each| each.text_of("address")).collect();
     for change in builder.changes.iter_mut().filter(|change| is_deleted(change)) {
-        change.is_tainted = tainted.contains(&change.address);
+        change.terraform.is_tainted = tainted.contains(&change.address);
     }
 }
 
@@ -314,8 +316,11 @@ pub(super) fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: C
         old_object: if is_forgotten { OldObject::Survives } else { OldObject::Managed },
         changes_secrecy: is_update && marks.differ,
         secrets: marks.paths,
-        secrets_follow_moves: true,
-        unknown_is_computed: true,
+        terraform: TerraformDetails {
+            secrets_follow_moves: true,
+            unknown_is_computed: true,
+            ..TerraformDetails::default()
+        },
         unknown: builder.shared_unknown(unknown),
         replace_paths: paths.into_iter().flatten().collect(),
         has_unknown_reason: has_unreadable_reason,
@@ -367,8 +372,9 @@ fn unknown(builder: &mut PlanBuilder, tree: Option<Span>) -> BTreeSet<String> {
 
 impl Configuration {
     /// Adds the resource's configuration to a change.
-    fn applied_to(&self, entry: ResourceChange) -> ResourceChange {
-        let entry = ResourceChange { declared_parts: self.declared_parts(&entry.name), ..entry };
+    fn applied_to(&self, mut entry: ResourceChange) -> ResourceChange {
+        entry.terraform.declared_parts = self.declared_parts(&entry.name);
+
         // Provider settings also govern the deletion of a resource that is no longer configured.
         let Some(resource) = self.of(&entry.name) else {
             return ResourceChange { settings: self.providers.of_type(&entry.r#type), ..entry };

@@ -157,7 +157,7 @@ describe("the view", () => {
     const resource = created({ a: 1, b: "" }, { after_unknown: '{"id": true}' });
     expect(changeOf(resource)).toMatchObject({
       attributes: [{ path: "a", symbol: "+" }],
-      hidden: [
+      folded: [
         { reason: "computed", count: 1 },
         { reason: "default", count: 1 },
       ],
@@ -169,7 +169,7 @@ describe("the view", () => {
     const values = { block: Array.from({ length: 40 }, (_, a) => ({ a })), name: "x" };
     expect(changeOf(created(values))?.attributes).toHaveLength(41);
     const change = changeOf(destroyed(values));
-    expect([change?.attributes.at(-1)?.path, change?.hidden]).toMatchObject([
+    expect([change?.attributes.at(-1)?.path, change?.folded]).toMatchObject([
       "name",
       [{ reason: "overflow", count: 11 }],
     ]);

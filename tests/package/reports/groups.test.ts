@@ -152,7 +152,7 @@ test("resources with the same edit each count their own hidden attributes", () =
     withUnknown("t.a", '{"id": true}'),
     withUnknown("t.b", '{"id": true, "arn": true, "owner": true}'),
   ]);
-  expect(rows).toMatchObject([{ count: 2, hidden: [{ reason: "computed", count: 4 }] }]);
+  expect(rows).toMatchObject([{ count: 2, folded: [{ reason: "computed", count: 4 }] }]);
 });
 
 const firewall = (port: number) =>
@@ -187,7 +187,7 @@ test("two types do not share context that a rule masks in one", () => {
 });
 
 test.each([
-  ["plain", "hidden"],
+  ["plain", "folded"],
   ["hidden", "plain"],
 ])("%s and %s do not share values that one hides with hideDiffs", (...names) => {
   const steps = names.map((name) => {

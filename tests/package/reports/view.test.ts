@@ -90,7 +90,7 @@ describe("values", () => {
       "y",
       "z",
     ]);
-    expect(change?.hidden).toMatchObject([{ reason: "overflow", count: 20 }]);
+    expect(change?.folded).toMatchObject([{ reason: "overflow", count: 20 }]);
     expect(changesOf(plan, true)[0]?.attributes).toHaveLength(52);
   });
 });

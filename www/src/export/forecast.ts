@@ -29,14 +29,14 @@ function unansweredText({ replaces }: PredictedDiff): RichText {
   return joinRich([["Keys that only Old has count as removed until you say who sets them."], warning]);
 }
 
-function caveatText({ hidden, hasConvertedKeys, inferredType, sharesKeys }: Forecast): RichText {
+function caveatText({ masked, hasConvertedKeys, inferredType, sharesKeys }: Forecast): RichText {
   return joinRich([
     inferredType
       ? rich`The code does not assume ${code(inferredType)}. Only keys that you mark force replacement.`
       : [],
     hasConvertedKeys ? ["Both results assume that you convert Old to the keys and values of New first."] : [],
     sharesKeys ? [] : ["Old has no key of New, so no input is checked against the response."],
-    hidden.length > 0 ? rich`Neither result covers ${named(hidden)}, which the documents hide.` : [],
+    masked.length > 0 ? rich`Neither result covers ${named(masked)}, which the documents hide.` : [],
   ]);
 }
 

@@ -37,8 +37,8 @@ import { TypeField } from "./type-field.js";
 const TYPING_MS = { analyze: 200, showErrors: 600 };
 const OPTION_FIELDS = ["rules", "remote", "provider-diff", "update-outputs"] as const;
 
-/** The input of the hidden tab that the element's properties cannot hold. The two documents and their options stay there. */
-interface HiddenTab {
+/** The input of the inactive tab that the element's properties cannot hold. The two documents and their options stay there. */
+interface InactiveTab {
   readonly isPlan: boolean;
   readonly plan: Source;
   /** Undefined if that tab has no input yet. */
@@ -48,7 +48,7 @@ interface HiddenTab {
 /** Everything that undo restores. */
 interface Snapshot extends Inputs {
   example: Example | undefined;
-  hiddenTab: HiddenTab;
+  inactiveTab: InactiveTab;
   isPlanTab: boolean;
   isFromLink: boolean;
 }
@@ -66,7 +66,7 @@ export class InputController {
   readonly #scopes = new WeakMap<Snapshot, SettingsScope>();
   readonly #history = new History(() => this.#snapshot());
   #isPlanTab = false;
-  #hiddenTab: HiddenTab = { isPlan: true, plan: "" };
+  #inactiveTab: InactiveTab = { isPlan: true, plan: "" };
   /** The input that a script has set, once the user has changed it. */
   #original: Snapshot | undefined;
   /** Whether the user, rather than a script, has made the changes that are not rendered yet. */
@@ -122,8 +122,8 @@ export class InputController {
   /** Whether leaving the page would discard input other than an example. A link's data leaves the address bar, so it counts too. */
   get isUnsaved(): boolean {
     const { host } = this.context;
-    const hiddenDocuments = this.#hiddenTab.isPlan ? [this.#hiddenTab.plan] : [host.old, host.new];
-    if (!hiddenDocuments.every(isEmpty)) return true;
+    const inactiveDocuments = this.#inactiveTab.isPlan ? [this.#inactiveTab.plan] : [host.old, host.new];
+    if (!inactiveDocuments.every(isEmpty)) return true;
 
     const hasSettings = ![NO_RULES, ""].includes(host.rules.trim()) || Object.keys(host.options).length > 0;
     return this.example === undefined && (hasInput(host) || hasSettings);
@@ -241,7 +241,7 @@ export class InputController {
 
   showTab(isPlan: boolean): void {
     const { host } = this.context;
-    const plan = isPlan ? this.#hiddenTab.plan : "";
+    const plan = isPlan ? this.#inactiveTab.plan : "";
     if (this.isPlan || !isEmpty(plan)) this.#setPlan(plan);
     else if (!isPlan && this.context.analysis.isSaved && !this.#isPlanTab) this.replace();
     this.#isPlanTab = isPlan && isEmpty(plan);
@@ -366,7 +366,7 @@ export class InputController {
       this.#forgetEdits();
       this.#mayCollapse = true;
       this.#scope = { lasting: settingValues(host) };
-      this.#hiddenTab = { isPlan: !this.isPlan, plan: "" };
+      this.#inactiveTab = { isPlan: !this.isPlan, plan: "" };
       if (hasInput(host)) this.#isPlanTab = false;
     }
 
@@ -427,8 +427,8 @@ export class InputController {
   #switchTo(plan: Source): void {
     const { host } = this.context;
     if (isEmpty(plan) === this.isPlan) {
-      const rules = this.#hiddenTab.rules ?? this.#scope.lasting.rules;
-      this.#hiddenTab = { isPlan: this.isPlan, plan: host.plan, rules: host.rules };
+      const rules = this.#inactiveTab.rules ?? this.#scope.lasting.rules;
+      this.#inactiveTab = { isPlan: this.isPlan, plan: host.plan, rules: host.rules };
       this.#set({ rules });
     }
     this.#set({ plan });
@@ -437,7 +437,7 @@ export class InputController {
   #discardPlan(): void {
     this.#clearResult();
     this.#switchTo("");
-    this.#hiddenTab = { isPlan: true, plan: "" };
+    this.#inactiveTab = { isPlan: true, plan: "" };
     this.example = undefined;
     this.share.reset();
   }
@@ -497,7 +497,7 @@ export class InputController {
     const snapshot = {
       ...inputsOf(this.context.host),
       example: this.example,
-      hiddenTab: this.#hiddenTab,
+      inactiveTab: this.#inactiveTab,
       isPlanTab: this.#isPlanTab,
       isFromLink: this.share.isFromLink,
     };
@@ -506,7 +506,7 @@ export class InputController {
   }
 
   #restore(snapshot: Snapshot): void {
-    const { example, hiddenTab, isPlanTab, isFromLink, ...inputs } = snapshot;
+    const { example, inactiveTab, isPlanTab, isFromLink, ...inputs } = snapshot;
     const { host, analysis, navigation } = this.context;
     const isOtherResult = inputs.plan !== host.plan || inputs.report !== host.report;
     analysis.isRestored ||= isOtherResult;
@@ -517,7 +517,7 @@ export class InputController {
       void navigation.recover("[data-region]");
     this.#set(inputs);
     this.example = example;
-    this.#hiddenTab = hiddenTab;
+    this.#inactiveTab = inactiveTab;
     this.#scope = this.#scopes.get(snapshot) ?? NEW_SCOPE;
     this.#isPlanTab = isPlanTab;
     this.share.isFromLink = isFromLink;

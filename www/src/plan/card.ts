@@ -135,7 +135,7 @@ function unloadedView(
 }
 
 function foldedAttributesView(rows: readonly RowView[]): View {
-  const total = sumBy(rows, ({ hidden }) => sumBy(hidden, ({ count }) => count));
+  const total = sumBy(rows, ({ folded }) => sumBy(folded, ({ count }) => count));
   return showIf(
     total > 0,
     html`<p class="folded-attributes"><small>${count(total, "hidden attribute")}</small></p>`,

@@ -86,7 +86,7 @@ function keepSelection(event: MouseEvent): void {
 export function rowContent(row: RowView, name: View): View {
   const { attributes, links = [], notes, depth } = row;
   const isWide = attributes.length + links.length === 0 || attributes.some(needsFullWidth);
-  const overflow = row.hidden.find(({ reason }) => reason === "overflow");
+  const overflow = row.folded.find(({ reason }) => reason === "overflow");
 
   return html`<div class="row-content" ?data-wide=${isWide}>
     <span class="badge action ${row.destructive ? "destroy" : TONE[row.action]}" part="badge">${[row.label, row.routine].filter(Boolean).join(": ")}</span>

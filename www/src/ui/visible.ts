@@ -1,10 +1,10 @@
-import { codePoint, HIDDEN } from "#package/text/strings.js";
+import { codePoint, INVISIBLE } from "#package/text/strings.js";
 
 /** Plain text, or the code point of an invisible character. */
 export type Part = string | { code: string };
 
 /** Line breaks, tabs and the emoji in a comment's title are displayed as usual. */
-const MARKED = new RegExp(`((?![\\n\\t]|(?<=## ⚠)\\uFE0F)(?:${HIDDEN.source}))`, "u");
+const MARKED = new RegExp(`((?![\\n\\t]|(?<=## ⚠)\\uFE0F)(?:${INVISIBLE.source}))`, "u");
 
 /** Splits text at invisible and bidirectional control characters. */
 export function visible(text: string): Part[] {

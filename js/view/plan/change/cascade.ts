@@ -10,7 +10,7 @@ import { limitOf } from "../../limits.js";
 import { rich } from "../../rich-text.js";
 import type { AttributeView, CascadeEdge, CascadeNode, CascadeView, ResourceSet } from "../../types.js";
 import type { DiffView } from "../../values/attributes.js";
-import { totalHidden } from "../../values/hidden.js";
+import { totalFolded } from "../../values/folded.js";
 import { collapse, MIN_COLLAPSED, resourceSet } from "../outline/collapse.js";
 import type { ChangeOptions } from "../outline/options.js";
 import type { ChangeGroup } from "../outline/outline.js";
@@ -66,7 +66,7 @@ export function cascadeView(
     total: dependents.length,
     totals: totalsOf(dependents),
     omitted: 0,
-    hidden: totalHidden(dependents.flatMap((each) => diffOf(each).hidden)),
+    folded: totalFolded(dependents.flatMap((each) => diffOf(each).folded)),
     elsewhere:
       elsewhere.length === 0 ? [] : rich`${verb} ${nameList(elsewhere, qualified)}, listed separately.`,
   };

@@ -123,7 +123,7 @@ function similarView(
     ...resourceHeading(root, options.qualified),
     ...objectNameOf(roots, rows),
     ...values,
-    ...(isRepeated && { attributes: [], hidden: [] }),
+    ...(isRepeated && { attributes: [], folded: [] }),
     cause: namesEdit || mayOmitCause ? edits : becauseText(root, because),
     causeIsInDiff: !namesEdit && !isRepeated && rowsShowCause(root, rows),
     causeIsProbable: !namesEdit && hasProbableReason(root),

@@ -12,7 +12,7 @@ import type { AttributeView, ChangeView, MemberView, RichText, ViewOptions } fro
 import { diffOf } from "../../values/attributes.js";
 import { spanText } from "../../values/display.js";
 import { type Substitution, substitutionOf } from "../../values/fold.js";
-import { hiddenCount, totalHidden } from "../../values/hidden.js";
+import { foldedCount, totalFolded } from "../../values/folded.js";
 import { unusualFirst } from "../../values/unusual.js";
 import { collapse, resourceSet } from "../outline/collapse.js";
 import { byGroupingKey } from "../outline/grouping-keys.js";
@@ -22,7 +22,7 @@ import { mayWeaken } from "../resource/security.js";
 import { becauseText } from "./because.js";
 
 /** The part of a change that can differ within its group. Equal variants have equal keys. */
-export interface Variant extends Pick<ChangeView, "attributes" | "hidden"> {
+export interface Variant extends Pick<ChangeView, "attributes" | "folded"> {
   key: string;
   note: RichText;
 }
@@ -58,7 +58,7 @@ export function variantReader(options: ViewOptions, cause?: PlanCause): (resourc
     const isRenamed = resource.because[0]?.event === "renamed";
     const variant = read(resource);
     // Changes over the limit may differ although the rows are equal.
-    const overflow = variant.hidden.find(({ reason }) => reason === "overflow");
+    const overflow = variant.folded.find(({ reason }) => reason === "overflow");
     if (!isRenamed && resource.previousAddress === null && !overflow) return variant;
 
     const note = joinRich([
@@ -80,7 +80,7 @@ export function groupValues(
   roots: NonEmpty<Resource>,
   options: ViewOptions & { qualified?: boolean },
   reader?: (resource: Resource) => Variant,
-): Pick<ChangeView, "attributes" | "hidden" | "members" | "variants"> {
+): Pick<ChangeView, "attributes" | "folded" | "members" | "variants"> {
   if (roots.length === 1 && !reader)
     return { ...diffOf(roots[0], options), members: emptyList(), variants: 1 };
 
@@ -105,7 +105,7 @@ export function groupValues(
 
   return {
     attributes: shared,
-    hidden: totalHidden(entries.flatMap(({ variant }) => variant.hidden)),
+    folded: totalFolded(entries.flatMap(({ variant }) => variant.folded)),
     members: { items, omitted: roots.length - sumBy(items, ({ count }) => count) },
     variants: candidates?.variants ?? variants.length,
   };
@@ -169,7 +169,7 @@ function memberViews(
     const fits = rows < limitOf("memberRows", options) || attributes.length === 0;
     if (room <= 0 || !(fits || resources.some(isDestroyed))) break;
 
-    const cut = rich`(${hiddenCount("overflow", attributes.length).text})`;
+    const cut = rich`(${foldedCount("overflow", attributes.length).text})`;
     const shown = fits ? { attributes, note } : { attributes: [], note: joinRich([note, cut]) };
     for (const all of collapse(resources).slice(0, room))
       items.push({

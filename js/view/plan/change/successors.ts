@@ -71,13 +71,13 @@ export function successorDiff(
   if (cause.kind === "key")
     substitutions.push(...substitutionOf(cause.old, cause.new), ...changedKeys(old, successor));
 
-  const { shown, hidden } = foldSuccessorRows(rows, [old, successor], {
+  const { shown, folded } = foldSuccessorRows(rows, [old, successor], {
     limit: limitOf("attributes", options),
     substitutions,
   });
   return {
     attributes: withOneCondition(shown, (row) => attributeView(row, options, successor), options),
-    hidden,
+    folded,
   };
 }
 
@@ -87,7 +87,7 @@ export function successorDiff(
  */
 export function counterpartDiff(old: Resource, created: Resource, options: ViewOptions): DiffView {
   const byUse = groupBy(old.successorRows ?? rowsBetweenValues(old, created), isUnchangedValue);
-  const { shown, hidden } = foldSuccessorRows(byUse.get(false) ?? [], [old, created], {
+  const { shown, folded } = foldSuccessorRows(byUse.get(false) ?? [], [old, created], {
     limit: Infinity,
     keepsOldValues: !isRevision(old),
   });
@@ -99,7 +99,7 @@ export function counterpartDiff(old: Resource, created: Resource, options: ViewO
     options,
   );
   const unchanged = (byUse.get(true) ?? []).map((row) => unchangedView(row, options));
-  return { attributes: [...changed, ...unchanged], hidden };
+  return { attributes: [...changed, ...unchanged], folded };
 }
 
 const isUnchangedValue = (row: DiffRow): boolean => row.kind === "update" && row.old === null;

@@ -11,7 +11,7 @@ import { joinRich } from "../../rich-text.js";
 import type { ChangeView, EditView, RichText } from "../../types.js";
 import { valueRow } from "../../values/attribute.js";
 import type { DiffView } from "../../values/attributes.js";
-import { hiddenCount } from "../../values/hidden.js";
+import { foldedCount } from "../../values/folded.js";
 import { groupValues, type Variant, variantReader } from "../change/members.js";
 import { identifyingRows, successorDiff, successorsOf } from "../change/successors.js";
 import type { ChangeOptions } from "../outline/options.js";
@@ -69,7 +69,7 @@ export function editView(
     isLabelNoun: false,
     dataLoss: isUniform ? heading.dataLoss : "no",
     attributes: values?.attributes ?? [],
-    hidden: values?.hidden ?? [],
+    folded: values?.folded ?? [],
     members: { items, omitted: roots.length - folded - sumBy(items, ({ count }) => count) },
     variants: values?.variants ?? 1,
     cause: editHeading(cause),
@@ -165,7 +165,7 @@ export function editReader(
 
   return (resource) => {
     if (shifted.has(resource.id))
-      return { attributes: [], hidden: [], note: ["Existing element at a new index."], key: "shifted" };
+      return { attributes: [], folded: [], note: ["Existing element at a new index."], key: "shifted" };
 
     const element = inserted.get(resource.id);
     if (element !== undefined) return insertedVariant(element, options);
@@ -184,12 +184,12 @@ export function editReader(
 }
 
 function withImpact(variant: Variant, resource: Resource, options: ChangeOptions): Variant {
-  const { attributes, hidden } = variant;
+  const { attributes, folded } = variant;
   const note = joinRich([variant.note, impactNote(resource, options)]);
-  const overflow = variant.hidden.some(({ reason }) => reason === "overflow") ? resource.id : "";
+  const overflow = variant.folded.some(({ reason }) => reason === "overflow") ? resource.id : "";
   return {
     attributes,
-    hidden,
+    folded,
     note,
     key: JSON.stringify([attributes, note, overflow, resource.impact.dataLoss]),
   };
@@ -204,7 +204,7 @@ function briefVariant(resource: Resource, options: ChangeOptions): Variant {
   const omitted = resource.values.length - shown.length;
   return {
     attributes: shown.map((each) => valueRow(each, false, options)),
-    hidden: omitted > 0 ? [hiddenCount("destroyed", omitted)] : [],
+    folded: omitted > 0 ? [foldedCount("destroyed", omitted)] : [],
     note: [],
     key: "",
   };
@@ -213,7 +213,7 @@ function briefVariant(resource: Resource, options: ChangeOptions): Variant {
 /** A destroyed resource, compared with the one that continues it. The address identifies a renamed object. */
 function succeededVariant(
   resource: Resource,
-  { attributes: changed, hidden: folded }: DiffView,
+  { attributes: changed, folded: foldedInDiff }: DiffView,
   cause: PlanCause,
   options: ChangeOptions,
 ): Variant {
@@ -222,7 +222,7 @@ function succeededVariant(
   const attributes = [...names.filter(({ path }) => !changed.some((row) => row.path === path)), ...changed];
 
   const omitted = resource.values.length - attributes.filter(({ symbol }) => symbol !== "+").length;
-  const hidden = isRename || omitted <= 0 ? folded : [hiddenCount("destroyed", omitted)];
+  const folded = isRename || omitted <= 0 ? foldedInDiff : [foldedCount("destroyed", omitted)];
   const note = isRename ? [] : impactNote(resource, options);
-  return { attributes, hidden, note, key: JSON.stringify([attributes, note, resource.impact.dataLoss]) };
+  return { attributes, folded, note, key: JSON.stringify([attributes, note, resource.impact.dataLoss]) };
 }

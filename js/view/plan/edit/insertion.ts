@@ -9,7 +9,7 @@ import type { AttributeView, ShiftView, Truncated, ViewOptions } from "../../typ
 import { valueRow } from "../../values/attribute.js";
 import { diffOf } from "../../values/attributes.js";
 import { spanText } from "../../values/display.js";
-import { hiddenCounts } from "../../values/hidden.js";
+import { foldedCounts } from "../../values/folded.js";
 import type { Variant } from "../change/members.js";
 import { successorDiff } from "../change/successors.js";
 import type { ChangeGroup } from "../outline/outline.js";
@@ -20,7 +20,7 @@ export function insertedVariant(element: InsertedElement, options: ViewOptions):
   const attributes = written.map((value) => valueRow(value, true, options, element));
   return {
     attributes,
-    hidden: hiddenCounts(
+    folded: foldedCounts(
       groupBy(element.values, ({ origin }) => (origin === "set" ? null : origin)),
       0,
     ),

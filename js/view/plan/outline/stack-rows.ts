@@ -142,16 +142,16 @@ function claimMembers(group: ChangeGroup, claimed: Set<Resource>): Resource[] {
 export function outputViews(output: Resource, options: ChangeOptions): AttributeView[] {
   const name = displayName(output, false);
   const { action } = happensTo(output);
-  const { attributes, hidden } = attributesOf(output, options, { showsAll: true });
+  const { attributes, folded } = attributesOf(output, options, { showsAll: true });
   const rows = attributes.map((row) => ({
     ...row,
     ...(action === "create" && row.symbol === "+" && { old: null }),
     ...(action === "delete" && row.symbol === "-" && { new: null }),
     path: name + (/^(?:\[|$)/.test(row.path) ? "" : ".") + row.path,
   }));
-  if (rows.length > 0 && hidden.length === 0) return rows;
+  if (rows.length > 0 && folded.length === 0) return rows;
 
-  const label = hidden.map(({ text }) => text).join(", ");
+  const label = folded.map(({ text }) => text).join(", ");
   return [
     ...rows,
     {

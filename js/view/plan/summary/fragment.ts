@@ -45,8 +45,8 @@ export function shownDiagnostics(report: PlainPlan, options: ViewOptions = {}): 
   const relevant = all.filter(({ code }) => code !== "plan-text" || isWithoutValues(report));
   const notes = relevant.filter(({ code, severity }) => severity === "note" && INPUT_NOTES.includes(code));
   const [first] = INPUT_NOTES.flatMap((code) => notes.find((note) => note.code === code) ?? []);
-  const hidden = new Set(notes.filter((note) => note !== first));
-  return relevant.filter((each) => !hidden.has(each));
+  const omitted = new Set(notes.filter((note) => note !== first));
+  return relevant.filter((each) => !omitted.has(each));
 }
 
 /** Whether the input names changes, but shows none of their values. Only then is a better format worth a note. */

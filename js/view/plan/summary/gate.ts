@@ -14,7 +14,7 @@ import {
   truncate,
 } from "../../../text/collections.js";
 import { shellWord } from "../../../text/literals.js";
-import { capitalize, HIDDEN, pluralize } from "../../../text/strings.js";
+import { capitalize, INVISIBLE, pluralize } from "../../../text/strings.js";
 import { actionCaption, setName } from "../../captions.js";
 import { limitOf } from "../../limits.js";
 import { code, fromMarkup, joinRich, MAX_NAMED, plainText, rich } from "../../rich-text.js";
@@ -181,6 +181,6 @@ function allowEntries(failing: readonly Resource[], plan: PlainPlan, limit: numb
 
 /** Escapes invisible characters, which a renderer would replace with their names. */
 const quote = (text: string): string =>
-  JSON.stringify(text).replace(HIDDEN, (character) =>
+  JSON.stringify(text).replace(INVISIBLE, (character) =>
     character.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`),
   );

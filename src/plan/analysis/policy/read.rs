@@ -208,7 +208,9 @@ impl Reader<'_> {
             let condition = Dimension::Context(self.symbols.of(call));
             for (branch, holds) in branches.elements().zip([true, false]) {
                 let inner = [context, &[Test::flag(condition.clone(), holds)]].concat();
-                items_of(branch).into_iter().for_each(|each| self.read_entry(each, &inner));
+                for each in items_of(branch) {
+                    self.read_entry(each, &inner);
+                }
             }
             return;
         }

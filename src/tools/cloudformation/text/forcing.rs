@@ -20,7 +20,7 @@ pub fn forcing_paths(
         return Vec::new();
     };
     let mut judged = new.properties.clone();
-    for path in tree.hidden.iter().chain(&tree.partial) {
+    for path in tree.valueless.iter().chain(&tree.partial) {
         if !is_attribute(&path.first_name()) {
             set_unknown(&mut judged, &path.0);
         }

@@ -85,7 +85,7 @@ impl<'t> PrintedStack<'t> {
         let first = builder.changes.len();
         emitter.resources(builder, &transitions, None);
         for (change, (header, tree)) in builder.changes[first..].iter_mut().zip(self.resources) {
-            change.stated_move = header.move_to.map(str::to_owned);
+            change.cloudformation.stated_move = header.move_to.map(str::to_owned);
             tree.annotate(change);
         }
         for (name, [old, new]) in &self.outputs {

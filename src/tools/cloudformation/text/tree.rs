@@ -38,7 +38,7 @@ pub struct PropertyTree<'t> {
     pub changed: Vec<(&'t str, Truth)>,
     pub sides: [Fields; 2],
     /// Paths that change without a visible difference.
-    pub hidden: Vec<Path>,
+    pub valueless: Vec<Path>,
     /// Paths whose values are excerpts or placeholders.
     pub partial: Vec<Path>,
     /// Objects of which only the changed keys are printed.
@@ -59,10 +59,11 @@ impl PropertyTree<'_> {
 
     /// Records what the text leaves out of the values.
     pub fn annotate(self, change: &mut ResourceChange) {
-        change.hidden_changes = self.hidden.into_iter().map(|path| (path, Event::ValueHidden)).collect();
-        change.inexact_paths.clone_from(&self.partial);
-        change.redacted_paths = self.partial;
-        change.gaps.partial_objects.extend(self.partial_objects);
+        change.printed.valueless_changes =
+            self.valueless.into_iter().map(|path| (path, Event::ValueHidden)).collect();
+        change.printed.inexact_paths.clone_from(&self.partial);
+        change.printed.redacted_paths = self.partial;
+        change.printed.gaps.partial_objects.extend(self.partial_objects);
     }
 }
 
@@ -185,7 +186,7 @@ impl<'t> TreeParser<'t> {
         };
         let sides = sides.unwrap_or_default();
         if sides[0] == sides[1] {
-            self.tree.hidden.push(self.path());
+            self.tree.valueless.push(self.path());
         }
         sides
     }

@@ -114,11 +114,11 @@ impl RunConverter<'_> {
             Some(Action::Delete | Action::Forget) => self.plan.values(Some(&old), None),
             Some(Action::NoOp) => self.plan.values(Some("{}"), Some("{}")),
             action => {
-                add_hidden_causes(group, properties, change);
+                add_valueless_causes(group, properties, change);
                 // Any property may change, including one that deletes data.
                 let is_unknown = action == Some(Action::Update)
                     && group.0.iter().all(|step| step.omits_keys || step.role() == StepRole::Refresh);
-                change.gaps.listed.is_open = is_unknown;
+                change.printed.gaps.listed.is_open = is_unknown;
                 if is_unknown {
                     self.plan.values(None, None)
                 } else {
@@ -174,7 +174,7 @@ impl RunConverter<'_> {
         for step in &group.0 {
             let (properties, damage) = properties::parse(self.plan, &step.body);
             self.first_damage = self.first_damage.or(damage);
-            change.is_redacted |= damage.is_some();
+            change.printed.is_redacted |= damage.is_some();
 
             if step.role() == StepRole::Old {
                 old_inputs.extend(properties);
@@ -289,25 +289,26 @@ fn stated(group: &StepGroup) -> Stated {
 }
 
 /// Adds the causes that the properties do not show, or records that no input changes.
-fn add_hidden_causes(group: &StepGroup, properties: &[PrintedProperty], change: &mut ResourceChange) {
-    let hidden_before = change.hidden_changes.len();
+fn add_valueless_causes(group: &StepGroup, properties: &[PrintedProperty], change: &mut ResourceChange) {
+    let valueless_before = change.printed.valueless_changes.len();
     let names_keys = add_keys_without_values(group, properties, change);
 
-    let are_inputs_equal =
-        are_printed_alike(properties) && change.hidden_changes.len() == hidden_before && !change.is_redacted;
+    let are_inputs_equal = are_printed_alike(properties)
+        && change.printed.valueless_changes.len() == valueless_before
+        && !change.printed.is_redacted;
     if are_inputs_equal {
-        for (_, event) in &mut change.hidden_changes {
+        for (_, event) in &mut change.printed.valueless_changes {
             *event = Event::NoInputChange;
         }
     }
 
-    change.provider_change = provider_change(group).map(Box::new);
-    change.shows_equal_inputs = are_inputs_equal && change.provider_change.is_none();
+    change.pulumi.provider_change = provider_change(group).map(Box::new);
+    change.printed.shows_equal_inputs = are_inputs_equal && change.pulumi.provider_change.is_none();
     add_provider_cause(change, names_keys && !are_inputs_equal);
 
-    let mut hidden = std::mem::take(&mut change.hidden_changes);
-    hidden.order_by_key(|(path, _)| change.provider_setting_rank(path));
-    change.hidden_changes = hidden;
+    let mut valueless = std::mem::take(&mut change.printed.valueless_changes);
+    valueless.order_by_key(|(path, _)| change.provider_setting_rank(path));
+    change.printed.valueless_changes = valueless;
 }
 
 /// Adds the keys that only a row names. Returns whether the steps mark any key as changed.
@@ -333,8 +334,11 @@ fn add_keys_without_values(
         if is_replaced && key == "taint" {
             change.other_reasons.push("taint");
         } else {
-            change.hidden_changes.push((Path(vec![Step::Key(key.to_owned())]), Event::ValueHidden));
-            change.gaps.listed.keys.push((key.to_owned(), kind));
+            change
+                .printed
+                .valueless_changes
+                .push((Path(vec![Step::Key(key.to_owned())]), Event::ValueHidden));
+            change.printed.gaps.listed.keys.push((key.to_owned(), kind));
         }
     }
 
@@ -343,7 +347,7 @@ fn add_keys_without_values(
     if group.0.iter().all(|step| step.omits_keys || step.role() == StepRole::Refresh) {
         let cut_key =
             group.0.iter().filter_map(|step| step.cut_key).find(|(start, _)| !is_whole_elsewhere(start));
-        change.gaps.listed.cut_key = cut_key.map(|(start, kind)| (start.to_owned(), kind));
+        change.printed.gaps.listed.cut_key = cut_key.map(|(start, kind)| (start.to_owned(), kind));
     }
     !seen.is_empty()
 }
@@ -360,7 +364,7 @@ fn add_marked_keys<'t>(properties: &[PrintedProperty<'t>], keys: &mut BTreeSet<&
 
 /// A provider upgrade is printed like a provider replacement, and rarely forces one. Beside another change, it is only a probable cause.
 fn add_provider_cause(change: &mut ResourceChange, has_other_change: bool) {
-    let Some(provider) = change.provider_change.as_deref() else { return };
+    let Some(provider) = change.pulumi.provider_change.as_deref() else { return };
     if change.stated_action() != Some(Action::Replace) {
         return;
     }
@@ -371,7 +375,7 @@ fn add_provider_cause(change: &mut ResourceChange, has_other_change: bool) {
     }
 
     let event = if provider.names().is_some() { Event::Provider } else { Event::ValueHidden };
-    change.hidden_changes.insert(0, (Path(vec![Step::Key("provider".to_owned())]), event));
+    change.printed.valueless_changes.insert(0, (Path(vec![Step::Key("provider".to_owned())]), event));
 }
 
 fn provider_change(group: &StepGroup) -> Option<ProviderChange> {

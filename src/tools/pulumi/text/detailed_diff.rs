@@ -4,8 +4,8 @@
 //! "detailedDiff": { "labels.projectId": { "kind": "add-replace", "inputDiff": false },
 //! ```
 
-use crate::model::{ChangeValues, ResourceChange, Section};
-use crate::schema::{Action, Confidence, DiffKind, Event, Stated};
+use crate::model::{ChangeValues, Printing, ResourceChange, Section};
+use crate::schema::{Action, Confidence, DiffKind, Stated};
 use crate::tools::common::log::{LogLine, LogStream};
 use crate::tools::common::text_plan::TextPlan;
 use crate::tools::pulumi::engine::is_replace;
@@ -28,7 +28,7 @@ pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
     let mut change = ResourceChange {
         stack: plan.add_stack(None, &PROFILE),
         stated: Some(Stated::of(if replace_paths.is_empty() { Action::Update } else { Action::Replace })),
-        hidden_changes: entries.iter().map(|(path, _)| (path.clone(), Event::ValueHidden)).collect(),
+        printed: Printing::without_values(entries.iter().map(|(path, _)| path.clone())),
         replace_paths,
         values: plan.values(Some("{}"), Some("{}")),
         ..ResourceChange::new(&PROFILE, Section::Planned, "(unknown resource)".to_owned(), String::new())

@@ -68,8 +68,8 @@ pub fn link(changes: &mut [ResourceChange], steps: &[LinkedStep], is_whole: bool
     if steps.iter().filter(|step| is_replaced(&changes[step.change])).nth(1).is_some() {
         for step in steps {
             let change = &mut changes[step.change];
-            change.shows_equal_inputs &=
-                !is_replaced(change) || change.is_provider() || !change.hidden_changes.is_empty();
+            change.printed.shows_equal_inputs &=
+                !is_replaced(change) || change.is_provider() || !change.printed.valueless_changes.is_empty();
         }
     }
 }
@@ -95,13 +95,13 @@ fn link_providers(changes: &mut [ResourceChange], steps: &[LinkedStep]) {
         let change = &mut changes[step.change];
         let mut provider = step.provider.clone();
         if is_replaced(change)
-            && change.provider_change.as_deref() == Some(&ProviderChange::Unspecified)
+            && change.pulumi.provider_change.as_deref() == Some(&ProviderChange::Unspecified)
             && let Some(Some(only)) =
                 change.r#type.split(':').next().and_then(|package| by_package.get(package))
         {
             provider = Some(only.clone());
-            change.provider_change = Some(Box::new(ProviderChange::Replacement));
-            change.hidden_changes.retain(|(path, _)| path.first_name() != "provider");
+            change.pulumi.provider_change = Some(Box::new(ProviderChange::Replacement));
+            change.printed.valueless_changes.retain(|(path, _)| path.first_name() != "provider");
             if change.other_reasons.is_empty() {
                 change.other_reasons.push("provider");
             }

@@ -30,7 +30,7 @@ pub enum PropertyValue<'t> {
         encoding: Option<&'t str>,
         children: Vec<PrintedProperty<'t>>,
     },
-    Hidden,
+    Undisplayed,
 }
 
 type ValuePair<'t> = (PropertyValue<'t>, Option<PropertyValue<'t>>);
@@ -140,10 +140,10 @@ impl<'t> PropertyParser<'_, 't> {
 
         let content = line.content.trim_end_matches(FORCES_REPLACEMENT);
         let (key, (value, new_value)) = if let Some(path) = content.strip_suffix(" (hidden)") {
-            (path, (PropertyValue::Hidden, None))
+            (path, (PropertyValue::Undisplayed, None))
         } else {
             let (key, text) = split_property(content).filter(|(key, _)| !key.contains(" = "))?;
-            let unreadable = (!line.marker.is_empty()).then_some((PropertyValue::Hidden, None));
+            let unreadable = (!line.marker.is_empty()).then_some((PropertyValue::Undisplayed, None));
             (key, self.values(text, line).or(unreadable)?)
         };
 
@@ -220,7 +220,7 @@ impl<'t> PropertyParser<'_, 't> {
             open += usize::from(marked.content.ends_with(['{', '[']));
             open -= usize::from(is_closing(marked.content));
         }
-        PropertyValue::Hidden
+        PropertyValue::Undisplayed
     }
 
     fn line_diff(&mut self, column: usize) -> ValuePair<'t> {

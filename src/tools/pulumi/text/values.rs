@@ -43,7 +43,7 @@ pub fn are_printed_alike(properties: &[PrintedProperty]) -> bool {
         ("~", Container { children, encoding: None, .. }, None) => {
             children.iter().any(|child| child.marker == "~") && are_printed_alike(children)
         }
-        ("", value, None) => !matches!(value, Json(UNKNOWN) | PropertyValue::Hidden),
+        ("", value, None) => !matches!(value, Json(UNKNOWN) | PropertyValue::Undisplayed),
         _ => false,
     };
     !properties.is_empty() && properties.iter().all(is_alike)
@@ -97,7 +97,7 @@ impl SideBuilder<'_> {
             let values = self.member(entries, inherited);
             // Older providers print a real value as `<null>`, and a null member compares as absent.
             if inherited.is_empty() && self.decoded_depth.is_none() && is_lone_null(&values) {
-                self.change.hidden_changes.push((self.path(), Event::ValueHidden));
+                self.change.printed.valueless_changes.push((self.path(), Event::ValueHidden));
             }
             self.steps.pop();
 
@@ -136,9 +136,9 @@ impl SideBuilder<'_> {
 
     fn skip_items(&mut self, list: &mut PrintedList, count: usize) {
         if count > MAX_SKIPPED_ITEMS - self.skipped_items {
-            self.change.is_redacted = true;
+            self.change.printed.is_redacted = true;
             let path = self.path();
-            self.change.gaps.unindexed_lists.insert(path);
+            self.change.printed.gaps.unindexed_lists.insert(path);
             list.0.push([None, None]);
             return;
         }
@@ -149,16 +149,16 @@ impl SideBuilder<'_> {
     /// In an element that really changes, `22 => 22` is only how Pulumi prints the other members.
     fn drop_printed_alike(&mut self) {
         let element = self.path();
-        let ResourceChange { hidden_changes, replace_paths, .. } = &mut *self.change;
+        let ResourceChange { printed, replace_paths, .. } = &mut *self.change;
         let is_forcing = |path: &Path| replace_paths.iter().any(|forcing| forcing == path);
-        hidden_changes.retain(|(path, _)| {
+        printed.valueless_changes.retain(|(path, _)| {
             !(element.contains(path) && self.printed_alike.contains(path)) || is_forcing(path)
         });
     }
 
     /// `inherited` is the marker of an enclosing value that is added or removed as a whole.
     fn member(&mut self, entries: &[PrintedProperty], inherited: &str) -> JsonSides {
-        let hidden_before = self.change.hidden_changes.len();
+        let valueless_before = self.change.printed.valueless_changes.len();
         let (mut old, mut new) = (None, None);
         let mut is_marked = false;
         for entry in entries {
@@ -174,8 +174,12 @@ impl SideBuilder<'_> {
         }
 
         let has_secret = || old.as_ref().is_some_and(|json| json.contains(SENSITIVE));
-        if is_marked && old == new && self.change.hidden_changes.len() == hidden_before && !has_secret() {
-            self.change.hidden_changes.push((self.path(), Event::ValueHidden));
+        if is_marked
+            && old == new
+            && self.change.printed.valueless_changes.len() == valueless_before
+            && !has_secret()
+        {
+            self.change.printed.valueless_changes.push((self.path(), Event::ValueHidden));
             if self.decoded_depth.is_none() && are_printed_alike(entries) {
                 self.printed_alike.insert(self.path());
             }
@@ -185,14 +189,17 @@ impl SideBuilder<'_> {
 
     fn entry(&mut self, entry: &PrintedProperty, marker: &str) -> JsonSides {
         match (&entry.value, &entry.new_value) {
-            (PropertyValue::Hidden, _) => {
+            (PropertyValue::Undisplayed, _) => {
                 // `hideDiffs` prints whole paths at the top level.
                 let printed = if self.steps.len() == 1 {
                     Path::parse(entry.key, PathSyntax::Engine).ok()
                 } else {
                     None
                 };
-                self.change.hidden_changes.push((printed.unwrap_or_else(|| self.path()), Event::ValueHidden));
+                self.change
+                    .printed
+                    .valueless_changes
+                    .push((printed.unwrap_or_else(|| self.path()), Event::ValueHidden));
                 [None, None]
             }
             (old, Some(new)) => {
@@ -208,16 +215,16 @@ impl SideBuilder<'_> {
 
     fn value(&mut self, value: &PropertyValue, marker: &str) -> JsonSides {
         let [old, new] = match value {
-            PropertyValue::Hidden => return [None, None],
-            // In a diff, an unmarked value is unchanged. A hidden one would not compare as equal.
+            PropertyValue::Undisplayed => return [None, None],
+            // In a diff, an unmarked value is unchanged. An undisplayed one would not compare as equal.
             PropertyValue::Json(SENSITIVE | UNKNOWN) if marker.is_empty() && !self.lists_unmarked_value() => {
                 return [None, None];
             }
             PropertyValue::Json(json) => [*json; 2].map(str::to_owned),
             PropertyValue::String(text) | PropertyValue::Excerpt(text) => {
                 if matches!(value, PropertyValue::Excerpt(_)) || is_redacted(text) {
-                    self.change.inexact_paths.push(self.path());
-                    self.change.is_redacted |= !marker.is_empty();
+                    self.change.printed.inexact_paths.push(self.path());
+                    self.change.printed.is_redacted |= !marker.is_empty();
                 }
                 [text; 2].map(|text| quoted(&without_marker(text)))
             }
@@ -238,11 +245,11 @@ impl SideBuilder<'_> {
         marker: &str,
     ) -> [String; 2] {
         if marker == "~" || encoding.is_some() {
-            self.change.inexact_paths.push(self.path());
+            self.change.printed.inexact_paths.push(self.path());
         }
         if marker == "~" {
             let path = self.path();
-            let gaps = &mut self.change.gaps;
+            let gaps = &mut self.change.printed.gaps;
             let partial = if is_list { &mut gaps.partial_lists } else { &mut gaps.partial_objects };
             partial.insert(path);
         }
@@ -252,7 +259,7 @@ impl SideBuilder<'_> {
             |marker| members(children).any(|entries| matches!(entries, [entry] if entry.marker == marker));
         let may_drop_comments = !marker.is_empty() && encoding.is_some_and(|encoding| encoding != "json");
         let may_hide_move = is_list && has_lone("-") && has_lone("+");
-        self.change.is_redacted |= may_drop_comments || may_hide_move;
+        self.change.printed.is_redacted |= may_drop_comments || may_hide_move;
 
         let inherited = if marker == "~" { "" } else { marker };
         if encoding.is_none() || self.decoded_depth.is_some() {

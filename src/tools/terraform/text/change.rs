@@ -6,7 +6,9 @@ use super::tree::{DiffEntry, DiffMark, DiffValue};
 use super::values::SideWriter;
 use crate::model::address::type_in;
 use crate::model::address::without_instances;
-use crate::model::{Gaps, OldObject, OmittedMembers, ResourceChange, Section, unmarked_copies};
+use crate::model::{
+    Gaps, OldObject, OmittedMembers, Printing, ResourceChange, Section, TerraformDetails, unmarked_copies,
+};
 use crate::schema::{Action, Stated};
 use crate::tools::common::text_plan::TextPlan;
 use crate::tools::terraform::plan::{OTHER_REASONS, is_removal_requested};
@@ -26,7 +28,10 @@ pub fn from_header(plan: &mut TextPlan, header: &ResourceHeader, action: Action)
         name: without_instances(address),
         previous_address: header.previous_address.map(str::to_owned),
         deposed: header.deposed.map(str::to_owned),
-        deferred: header.is_deferred.then(|| "unknown".to_owned()),
+        terraform: TerraformDetails {
+            deferred: header.is_deferred.then(|| "unknown".to_owned()),
+            ..TerraformDetails::default()
+        },
         stated: Some(Stated { action, reasons, order: header.order }),
         other_reasons: other_reasons.map(|(_, reason)| *reason).collect(),
         old_object: if action == Action::Forget { OldObject::Survives } else { OldObject::Managed },
@@ -70,21 +75,27 @@ pub fn resource(
     let configured = (action == Action::Replace && !is_forced).then(|| Rc::new(facts.partly_unknown));
 
     let [old, new] = written(writer);
+    let values = plan.values(old, new);
+    let mut change = from_header(plan, header, action);
+    change.terraform.unknown_is_computed = action != Action::Update;
+
     ResourceChange {
-        values: plan.values(old, new),
+        values,
         replace_paths: if action == Action::Replace { facts.replace_paths } else { Vec::new() },
-        hidden_changes: facts.hidden_changes,
-        redacted_paths: facts.redacted_paths,
-        gaps: Gaps { omitted, ..facts.gaps },
-        inexact_paths: facts.inexact_paths,
-        is_redacted: facts.is_redacted || body.damage.is_some(),
+        printed: Printing {
+            valueless_changes: facts.valueless_changes,
+            redacted_paths: facts.redacted_paths,
+            gaps: Gaps { omitted, ..facts.gaps },
+            inexact_paths: facts.inexact_paths,
+            is_redacted: facts.is_redacted || body.damage.is_some(),
+            ..Printing::default()
+        },
         secrets: facts.sensitive_paths.iter().flat_map(unmarked_copies).chain(shown_secrets).collect(),
         changes_secrecy: body.changes_sensitivity && action == Action::Update,
         unknown: Rc::new(facts.unknown),
-        unknown_is_computed: action != Action::Update,
         open_references: configured.clone().unwrap_or_default(),
         configured,
-        ..from_header(plan, header, action)
+        ..change
     }
 }
 
@@ -110,7 +121,10 @@ pub fn output(plan: &mut TextPlan, writer: &mut SideWriter, entry: &DiffEntry) -
     Some(ResourceChange {
         stated: Some(Stated { action, reasons: Vec::new(), order: None }),
         values: plan.values(old, new),
-        is_redacted: facts.is_redacted || !facts.hidden_changes.is_empty(),
+        printed: Printing {
+            is_redacted: facts.is_redacted || !facts.valueless_changes.is_empty(),
+            ..Printing::default()
+        },
         ..ResourceChange::new(&PROFILE, Section::Output, name.to_owned(), "output".to_owned())
     })
 }

@@ -192,11 +192,11 @@ impl<'p> RunTracker<'p> {
 
     pub fn add(&mut self, change: ResourceChange, span: Span) {
         // Deferred changes can follow the closing sentence, and are not counted.
-        let follows_end = change.deferred.is_some() && self.run.stage == RunStage::Done;
+        let follows_end = change.terraform.deferred.is_some() && self.run.stage == RunStage::Done;
         if change.section != Section::Output && !follows_end {
             self.enter(RunStage::Refresh, span);
         }
-        if change.section == Section::Planned && change.deferred.is_none() {
+        if change.section == Section::Planned && change.terraform.deferred.is_none() {
             self.run.listed.add(&change);
             // A refresh-only plan lists moves among its drift.
             if change.stated_action() != Some(Action::NoOp) {

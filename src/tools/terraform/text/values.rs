@@ -29,7 +29,7 @@ const NEITHER: SideMask = [false, false];
 #[derive(Default)]
 pub struct DiffFacts {
     pub replace_paths: Vec<Path>,
-    pub hidden_changes: Vec<(Path, Event)>,
+    pub valueless_changes: Vec<(Path, Event)>,
     pub inexact_paths: Vec<Path>,
     pub redacted_paths: Vec<Path>,
     pub gaps: Gaps,
@@ -148,7 +148,7 @@ impl SideWriter {
         }
     }
 
-    /// Runs `write`, and records a hidden change if `entries` are marked as changed but come out equal.
+    /// Runs `write`, and records a valueless change if `entries` are marked as changed but come out equal.
     fn expect_difference(
         &mut self,
         entries: &[DiffEntry],
@@ -168,7 +168,7 @@ impl SideWriter {
         let is_marked = |entry: &DiffEntry| entry.mark != DiffMark::Same || entry.forces_replacement;
         if explained == self.explained && entries.iter().any(is_marked) && old == new {
             let event = if entries[0].is_reformatted { Event::Reformatted } else { Event::ValueHidden };
-            self.facts.hidden_changes.push((trail.path(), event));
+            self.facts.valueless_changes.push((trail.path(), event));
             self.explained += 1;
         }
     }

@@ -1,9 +1,9 @@
 // Counts the rows that a report folds.
 
 import { groupBy, sumBy } from "../../text/collections.js";
-import type { HiddenCount } from "../types.js";
+import type { FoldedCount } from "../types.js";
 
-const HIDDEN_TEXT = {
+const FOLDED_TEXT = {
   overflow: "over the limit",
   computed: "known after apply",
   default: "default or read-only",
@@ -15,27 +15,27 @@ const HIDDEN_TEXT = {
   mirrored: "mirroring tags",
   destroyed: "of destroyed resources",
   repeated: "following from the edit",
-} satisfies Record<HiddenCount["reason"], string>;
+} satisfies Record<FoldedCount["reason"], string>;
 
-export const hiddenCount = (reason: HiddenCount["reason"], count: number): HiddenCount => ({
+export const foldedCount = (reason: FoldedCount["reason"], count: number): FoldedCount => ({
   reason,
   count,
-  text: `${count} ${HIDDEN_TEXT[reason]}`,
+  text: `${count} ${FOLDED_TEXT[reason]}`,
 });
 
-export const hiddenCounts = (
-  byReason: ReadonlyMap<HiddenCount["reason"] | null, unknown[]>,
+export const foldedCounts = (
+  byReason: ReadonlyMap<FoldedCount["reason"] | null, unknown[]>,
   overflow: number,
-): HiddenCount[] =>
-  (Object.keys(HIDDEN_TEXT) as HiddenCount["reason"][]).flatMap((reason) => {
+): FoldedCount[] =>
+  (Object.keys(FOLDED_TEXT) as FoldedCount["reason"][]).flatMap((reason) => {
     const count = reason === "overflow" ? overflow : (byReason.get(reason)?.length ?? 0);
-    return count === 0 ? [] : hiddenCount(reason, count);
+    return count === 0 ? [] : foldedCount(reason, count);
   });
 
 /** Adds up the counts of several resources. */
-export const totalHidden = (counts: readonly HiddenCount[]): HiddenCount[] =>
+export const totalFolded = (counts: readonly FoldedCount[]): FoldedCount[] =>
   [...groupBy(counts, ({ reason }) => reason)].map(([reason, same]) =>
-    hiddenCount(
+    foldedCount(
       reason,
       sumBy(same, ({ count }) => count),
     ),

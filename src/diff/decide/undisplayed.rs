@@ -8,20 +8,20 @@ use json_diff::diff::{DiffSite, PathId};
 use json_diff::kinds::ChangeKind;
 use json_diff::path::Path;
 
-/// Merges all differences inside a hidden value into one at that value's path. Each merged difference has the
+/// Merges all differences inside an undisplayed value into one at that value's path. Each merged difference has the
 /// strongest classification and the combined effect of its parts, so the outcome stays the same.
-pub fn merge_hidden(
+pub fn merge_undisplayed(
     differences: &mut Differences,
     decisions: &mut Vec<SiteDecision>,
     plan_metadata: &PlanMetadata,
 ) {
-    if plan_metadata.hidden.is_empty() {
+    if plan_metadata.undisplayed.is_empty() {
         return;
     }
 
     let unmerged = std::mem::take(&mut differences.all).into_iter().zip(std::mem::take(decisions));
     for (difference, decision) in unmerged {
-        let Some(path) = hidden_ancestor(differences, difference.site.path, plan_metadata) else {
+        let Some(path) = undisplayed_ancestor(differences, difference.site.path, plan_metadata) else {
             differences.all.push(difference);
             decisions.push(decision);
             continue;
@@ -46,11 +46,15 @@ pub fn merge_hidden(
     }
 }
 
-/// The outermost hidden value above a path.
-fn hidden_ancestor(differences: &Differences, path: PathId, plan_metadata: &PlanMetadata) -> Option<PathId> {
+/// The outermost undisplayed value above a path.
+fn undisplayed_ancestor(
+    differences: &Differences,
+    path: PathId,
+    plan_metadata: &PlanMetadata,
+) -> Option<PathId> {
     let Differences { paths, pairs, .. } = differences;
     let (mut found, mut path) = (None, path);
-    while path != PathId::ROOT && is_inside_hidden(&paths.positional(pairs, path), plan_metadata) {
+    while path != PathId::ROOT && is_inside_undisplayed(&paths.positional(pairs, path), plan_metadata) {
         path = paths.parent(path);
         found = Some(path);
     }
@@ -58,20 +62,21 @@ fn hidden_ancestor(differences: &Differences, path: PathId, plan_metadata: &Plan
 }
 
 /// The attribute names of a resource are public, even if all of it is sensitive.
-fn is_inside_hidden(path: &Path, plan_metadata: &PlanMetadata) -> bool {
-    path.0.len() > usize::from(plan_metadata.new_is != NewIs::Output) && plan_metadata.hidden.surround(path)
+fn is_inside_undisplayed(path: &Path, plan_metadata: &PlanMetadata) -> bool {
+    path.0.len() > usize::from(plan_metadata.new_is != NewIs::Output)
+        && plan_metadata.undisplayed.surround(path)
 }
 
 /// Shortens a path to the part that may be displayed.
 pub fn visible_part(path: &Path, plan_metadata: &PlanMetadata) -> Path {
     let mut path = path.clone();
-    while !plan_metadata.hidden.is_empty() && is_inside_hidden(&path, plan_metadata) {
+    while !plan_metadata.undisplayed.is_empty() && is_inside_undisplayed(&path, plan_metadata) {
         path.0.pop();
     }
     path
 }
 
-/// Orders the decisions inside a hidden value. An earlier field outweighs all later ones.
+/// Orders the decisions inside an undisplayed value. An earlier field outweighs all later ones.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 #[expect(clippy::struct_excessive_bools, reason = "a sort key")]
 struct DecisionStrength {

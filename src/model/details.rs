@@ -1,0 +1,87 @@
+//! The parts of a [`ResourceChange`](super::ResourceChange) that only some readers set.
+
+use super::change::{LoggedCall, ProviderChange};
+use super::hidden::Gaps;
+use crate::schema::Event;
+use json_diff::path::Path;
+
+/// How the input printed the values, if it did not print all of them exactly. A reader of complete JSON leaves this alone.
+#[derive(Clone, Debug, Default)]
+pub struct Printing {
+    /// Paths that text marks as changed without showing a difference.
+    pub valueless_changes: Vec<(Path, Event)>,
+    /// Paths whose printed value is partial or re-encoded, so that it cannot be copied into a configuration.
+    pub inexact_paths: Vec<Path>,
+    /// Paths whose printed value contains a placeholder such as `xxxx`.
+    pub redacted_paths: Vec<Path>,
+    /// The positions of hidden values, if the input [has any](super::ResourceChange::has_elided_values).
+    pub gaps: Gaps,
+    /// Whether changed values contain placeholders or omissions, so that values that look equivalent may differ.
+    pub is_redacted: bool,
+    /// Text prints the inputs, and none of them differs.
+    pub shows_equal_inputs: bool,
+}
+
+impl Printing {
+    /// For an input that names changed paths, and nothing else.
+    pub fn without_values(paths: impl IntoIterator<Item = Path>) -> Printing {
+        let valueless_changes = paths.into_iter().map(|path| (path, Event::ValueHidden)).collect();
+        Printing { valueless_changes, ..Printing::default() }
+    }
+}
+
+/// What only Terraform's readers set.
+#[derive(Clone, Debug, Default)]
+pub struct TerraformDetails {
+    /// The deferral reason.
+    pub deferred: Option<String>,
+    /// Whether the state marks a deleted object as tainted, so that it would be replaced at any other address.
+    pub is_tainted: bool,
+    /// Whether a path in the change's `secrets` that has an index also covers the element that it is compared with, wherever that is.
+    pub secrets_follow_moves: bool,
+    /// How many leading parts of the address the configuration is known to declare.
+    pub declared_parts: usize,
+    /// Without `configured`, treat unknown properties as computed.
+    pub unknown_is_computed: bool,
+}
+
+/// What only Pulumi's readers set.
+#[derive(Clone, Debug, Default)]
+pub struct PulumiDetails {
+    pub provider_change: Option<Box<ProviderChange>>,
+    /// Paths that the tool does not display, although they are not secret.
+    pub undisplayed_paths: Vec<Path>,
+    /// The `ignoreChanges` paths of a logged provider call.
+    pub ignore_changes: Vec<String>,
+    /// Provider calls in log order. Empty for other formats.
+    pub calls: Vec<LoggedCall>,
+}
+
+/// What only the readers of templates, change sets and `cdk diff` set.
+#[derive(Clone, Debug)]
+pub struct CloudFormationDetails {
+    pub construct_path: Option<String>,
+    /// The construct's path inside its stack, if that identifies the resource.
+    pub construct_name: Option<String>,
+    /// Where the tool says that a deleted resource could be moved instead, as `Stack.LogicalId`.
+    pub stated_move: Option<String>,
+    /// Whether other stacks may refer to this revision, if the reader knows. Otherwise the changed outputs tell.
+    pub may_be_exported: Option<bool>,
+    /// For a policy, the addresses of the holders that attach it themselves. `None` if they are not all known, or change too.
+    pub attaching_holders: Option<Vec<String>>,
+    /// The properties with a reference, parameter or condition whose value may change, although its name stays.
+    pub reevaluated_properties: Vec<String>,
+}
+
+impl Default for CloudFormationDetails {
+    fn default() -> Self {
+        CloudFormationDetails {
+            construct_path: None,
+            construct_name: None,
+            stated_move: None,
+            may_be_exported: None,
+            attaching_holders: Some(Vec::new()),
+            reevaluated_properties: Vec::new(),
+        }
+    }
+}
