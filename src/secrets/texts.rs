@@ -13,12 +13,13 @@
 //!
 //! 1. The `add` methods collect marked values and likely credentials. `add_spellings` stores each as written, trimmed, and in
 //!    Base64 at all three byte offsets. A `SecretSpelling` records whether it is marked and whether it is encoded.
-//! 2. `parts` decodes the searched text: JSON escapes in up to `LEVELS` levels, each also without percent escapes or line breaks.
-//!    A `DecodedText` maps its offsets back to the original.
+//! 2. `parts` decodes the searched text: JSON escapes in up to `LEVELS` levels. Each level is also searched with its percent escapes
+//!    decoded and, separately, without its line breaks. A `DecodedText` maps its offsets back to the original.
 //! 3. At each offset, `beginning` consults the `prefixes` filter, and then finds the longest secret in the sorted `texts`.
 //!
-//! `reason_in` says whether a value contains a copy, and `copies` locates them. Short secrets cause false positives: one under
-//! `PART` bytes matches only a whole value or word, and one under `WHOLE` bytes is not recorded.
+//! `reason_in` says whether a value contains a copy, and `copies` locates them. A Base64 copy extends over all the Base64 symbols
+//! around it. Short secrets cause false positives: one under `PART` bytes matches only a whole value or word, and one under
+//! `WHOLE` bytes is not recorded.
 //!
 //! Invariants: every spelling is added through `insert`, or the filter would skip its copies. Ranges refer to the original text,
 //! so that a placeholder replaces the copy with all its escapes.

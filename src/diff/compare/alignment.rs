@@ -14,13 +14,14 @@
 //! 1. `key_candidates` tries the members of the first differing element as keys, singly and then in pairs. A key must be present
 //!    and unique on both sides.
 //! 2. `best` picks the key that pairs the most equal elements. A conventional key (`is_usual`), such as `name`, needs only one
-//!    pair. With any other key, at least half of the pairs must be equal.
+//!    pair. With any other key, at least half of the pairs must be equal, and the list must be more than reordered.
 //! 3. Without a key, `by_text` pairs elements whose canonical forms are equal.
 //! 4. The result is `None` unless an element changes its index, and the alignment has a key or leaves fewer elements unmatched.
 //!
 //! `ListAlignment::moved` then separates moves from shifts by a longest increasing subsequence: `"a"` and `"b"` only shift.
 //!
-//! Invariant: the alignment is a guess. It is used in explanations and does not affect the verdict.
+//! Invariant: the alignment is a guess. It is used in explanations and does not affect the verdict. A report's rows may pair the
+//! elements differently.
 
 use super::canonical::{self, canonical_text, key_of};
 use super::differences::Differences;

@@ -1,4 +1,4 @@
-//! Keeps the pairs that the simulation supports, and groups them by the edit that they answer.
+//! Keeps the moves that avoid a destruction, and groups them so that one edit, such as a renamed module, gets one fix.
 //!
 //! ```text
 //! pairs      module.vpc.aws_vpc.main  ->  module.network.aws_vpc.main
@@ -8,13 +8,15 @@
 //! result     one MoveSet with two members and one move, module.vpc -> module.network, which avoids 3 destructive changes
 //! ```
 //!
-//! A *pair* is an old object and the slot that `search` matched it with. A pair with a `doubt` is only a *candidate*. `decide`
-//! runs:
+//! A *slot* is an address with the values planned for it. A *pair* is an old object and the slot that `search` matched it with. A
+//! pair with a `doubt` is only a *candidate*. A *simulation* predicts the next plan after some moves. A slot is *kept* if that plan
+//! no longer replaces or creates it, which *saves* its object. `decide` runs:
 //!
 //! 1. `add_doubts` marks the pairs that the tool would reject. `best_case` simulates all pairs optimistically.
 //! 2. The pairs without a doubt are `recommended`. `predicted` simulates only those, pessimistically.
-//! 3. `settle` widens each rename that keeps its object to its whole module or resource, where possible. Any other pair moves
-//!    along with its module, becomes a candidate or is dropped.
+//! 3. `settle` widens each rename whose slot `predicted` keeps to its whole module or resource, where possible. Any other pair moves
+//!    along if such a move covers it. Otherwise it becomes a candidate if `best_case` keeps its slot, and is dropped if not. A shift
+//!    without a doubt is dropped either way.
 //! 4. `groups` collects the pairs with the same `edit_of`, and merges an edit into that of a parent which it `follows`.
 //!    `build_set` turns each group into a `MoveSet`.
 //! 5. `credit_kept_slots` gives each kept slot a `Credit`: the set that moves its object or, as for the instance, that of a
