@@ -225,7 +225,8 @@ fn encoded_runs(text: &str) -> Vec<Range<usize>> {
 /// Decodes Base64 that holds text.
 pub fn decoded(run: &str) -> Option<String> {
     let symbols: String = run.split_ascii_whitespace().collect();
-    let bytes = base64_decoded(&symbols).or_else(|| base64_decoded(&symbols[..symbols.len() / 4 * 4]))?;
+    let whole_groups = symbols.get(..symbols.len() / 4 * 4)?;
+    let bytes = base64_decoded(&symbols).or_else(|| base64_decoded(whole_groups))?;
     String::from_utf8(bytes).ok()
 }
 
@@ -235,6 +236,12 @@ mod tests {
     use crate::normalize::base64_encoded;
     use proptest::prelude::*;
     use serde_json::{Value, json};
+
+    #[test]
+    fn text_outside_ascii_is_not_base64() {
+        assert_eq!(decoded("café"), None);
+        assert_eq!(decoded("Y2Fmw6k").as_deref(), Some("café"));
+    }
 
     fn redacted(value: &Value) -> Option<Value> {
         let document = pulumi_value::read(value.to_string().into(), Limits::default()).unwrap();
