@@ -5,7 +5,7 @@
 //! update:   replace a   (fails before b)   delete c
 //! ```
 //!
-//! Each resource counts once, with its strongest action. So the result stops every gate that either half would stop.
+//! Each resource counts once, with its strongest action. So a destruction in either half stops a gate.
 
 use super::grouping::{StepGroup, group_steps};
 use super::heading::TextStep;
