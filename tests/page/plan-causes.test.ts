@@ -41,9 +41,11 @@ describe("a card", () => {
 });
 
 test("the title links to the resources at risk, also through a filter", async () => {
-  await inspector.show(planOf([root("aws_dynamodb_table.d"), updated("t.a", '{"n": 1}', '{"n": 2}')]));
+  await inspector.show(
+    planOf([root("aws_dynamodb_table.d"), root("aws_ebs_volume.v"), updated("t.a", '{"n": 1}', '{"n": 2}')]),
+  );
   await inspector.filter("Update").check();
-  await page.locator(".at-risk button").click();
+  await page.locator(".at-risk button", { hasText: "aws_dynamodb_table.d" }).click();
 
   await expect.poll(inspector.focusedAddresses).toEqual(["aws_dynamodb_table.d"]);
   expect(await inspector.filter("All").isChecked()).toBe(true);

@@ -13,7 +13,7 @@ describe("filters", () => {
   test("have counts, and show unchanged resources only on request", async () => {
     await inspector.show();
     expect(await inspector.filters()).toEqual([
-      "All 8",
+      "All",
       "Replace 4",
       "Destroy 1",
       "Update 1",

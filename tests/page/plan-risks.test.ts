@@ -20,11 +20,7 @@ async function shadeOf(element: Locator): Promise<string> {
 
 test("the risks follow the totals, and each links to a row that repeats it", async () => {
   await inspector.show(planOf(RISKY_CHANGES));
-  expect(await shown.attributes(".plan-summary > :not(h2)", "class")).toEqual([
-    "at-risk",
-    "overview",
-    "risks",
-  ]);
+  expect(await shown.attributes(".plan-summary > :not(h2)", "class")).toEqual(["overview", "risks"]);
   expect(await violations(shown)).toEqual([]);
 
   await page.locator(".risks [data-kind=exposure]").getByRole("link").press("Enter");

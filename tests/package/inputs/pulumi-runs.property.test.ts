@@ -142,5 +142,5 @@ test("a failed update keeps the replacement that reached its own step, and doubt
   const { resources } = review(
     `${steps.join("")}Resources:\n    +-1 replaced\n    1 errored\n\nDuration: 1s\n`,
   );
-  expect(resources.map(({ happens }) => happens?.certainty)).toEqual(["definite", "possible"]);
+  expect(resources.map(({ happens }) => happens?.certainty)).toEqual(["past", "possible"]);
 });

@@ -187,7 +187,7 @@ test("two types do not share context that a rule masks in one", () => {
 });
 
 test.each([
-  ["plain", "folded"],
+  ["plain", "hidden"],
   ["hidden", "plain"],
 ])("%s and %s do not share values that one hides with hideDiffs", (...names) => {
   const steps = names.map((name) => {
