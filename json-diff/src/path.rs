@@ -190,11 +190,10 @@ impl Path {
 
     pub fn spelled(&self, syntax: PathSyntax) -> String {
         let mut text = String::new();
-        let has_hidden_parent = self.has_hidden_parent();
         let mut is_hidden = false;
         for step in &self.0 {
             match step {
-                Step::Key(key) if is_hidden_parent(key) || (has_hidden_parent && key == HIDDEN_PARENT) => {
+                Step::Key(key) if is_hidden_parent(key) || (is_hidden && key == HIDDEN_PARENT) => {
                     if !text.ends_with(HIDDEN_PARENT) {
                         push_name(&mut text, HIDDEN_PARENT);
                     }

@@ -7,7 +7,7 @@ use crate::schema::ElementContext;
 use crate::syntax::cursor::Cursor;
 use json_diff::diff::{PathId, PathPart};
 use json_diff::json::Document;
-use json_diff::path::{Path, Step};
+use json_diff::path::{HIDDEN_PARENT, Path, Step, hidden_parent};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -66,7 +66,16 @@ impl PathLabel {
 }
 
 fn push_steps(text: &mut String, steps: &[Step]) {
-    let printed = Path(steps.to_vec()).to_string();
+    let mut steps = steps.to_vec();
+    // An inner hidden parent is only recognized below the outermost one, which is already printed.
+    if let Some(Step::Key(key)) = steps.first_mut()
+        && key == HIDDEN_PARENT
+        && text.contains(HIDDEN_PARENT)
+    {
+        *key = hidden_parent(0);
+    }
+
+    let printed = Path(steps).to_string();
     if !text.is_empty() && !printed.is_empty() && !printed.starts_with('[') {
         text.push('.');
     }
