@@ -175,13 +175,19 @@ function collapseDependents(
 ): NodeContents[] {
   const withChildren = new Set([...parents.values()].flat().map(({ resource }) => resource));
 
+  // Instances with different rows get their own lines, so their dependents cannot share one either.
+  const rowsOf = (resource: Resource) => (parents.has(resource) ? JSON.stringify(editsOf(resource)) : "[]");
+  const keyOf = (resource: Resource) => {
+    const ofParents = new Set(parents.get(resource)?.map((parent) => rowsOf(parent.resource)));
+    ofParents.delete("[]");
+    return [rowsOf(resource), ...[...ofParents].sort()].join();
+  };
+
   // The links of a chain stay apart, although their names may differ only in a number.
   const sets = collapse([...parents.keys()]).flatMap((all) => {
     const members = new Set(all);
     const isChain = all.some((each) => parents.get(each)?.some(({ resource }) => members.has(resource)));
-    return isChain
-      ? all.map((each): NonEmpty<Resource> => [each])
-      : [...groupBy(all, (each) => JSON.stringify(editsOf(each))).values()];
+    return isChain ? all.map((each): NonEmpty<Resource> => [each]) : [...groupBy(all, keyOf).values()];
   });
 
   const siblings = groupBy(sets, ([resource, ...others]) => {
