@@ -6,5 +6,5 @@ export const DIVIDER = "The rest follows from the rules above. To change a rule,
 export function splitAtDivider(source: string): { head: string; rest: string } {
   const line = source.search(new RegExp(`^(?://|#) ${DIVIDER}$`, "m"));
   if (line < 0) return { head: source, rest: "" };
-  return { head: source.slice(0, line).trimEnd(), rest: source.slice(line) };
+  return { head: source.slice(0, line), rest: source.slice(line) };
 }

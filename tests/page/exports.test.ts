@@ -36,7 +36,7 @@ const close = () => shown.page.keyboard.press("Escape");
 async function openTab(name: Tab) {
   if ((await shown.page.locator("#export").count()) === 0) await shown.openExport("markdown");
   await tab(name).click();
-  await shown.page.locator("pre.preview").first().waitFor();
+  await shown.page.locator("pre.preview").waitFor();
 }
 
 async function openPlan(plan = terraformPlan()) {

@@ -87,3 +87,14 @@ test("an inferred type hides no button, and the code has the conversion that its
     expect.stringContaining("aws_lambda_function"),
   ]);
 });
+
+test("the code is folded below its rules", async () => {
+  await compare({ host: "db", id: 7 }, { host: "db" }, { host: "immutable" });
+  await button("Generate diff()").click();
+  const visibleCode = () => page.locator("pre.preview").innerText();
+
+  expect(await visibleCode()).not.toContain("function diff");
+  await page.getByRole("checkbox", { name: /rest of the file/ }).check();
+  expect(await visibleCode()).toContain("function diff");
+  await page.keyboard.press("Escape");
+});

@@ -205,14 +205,12 @@ export class Shown {
   async openExport(kind: string): Promise<void> {
     await this.page.locator("[data-menu=Export] summary").click();
     await this.page.locator(`[data-export=${kind}]`).click();
-    await this.page.locator("pre.preview").first().waitFor();
+    await this.page.locator("pre.preview").waitFor();
   }
 
   /** The text of the export dialog, with its folded part. */
   async exportedText(): Promise<string> {
-    const parts = this.page.locator("pre.preview");
-    await parts.first().waitFor();
-    return (await parts.allTextContents()).join("\n\n");
+    return (await this.page.locator("pre.preview").textContent()) ?? "";
   }
 
   /** The marked text in an editor, as `tone: text`. */

@@ -58,14 +58,11 @@ export function exportDialog(
 function previewView(kind: ExportKind, { text, more }: ExportedText): View {
   const isCode = kind === "typescript" || kind === "python";
   const { head, rest } = isCode ? splitAtDivider(text) : { head: text, rest: "" };
-  const block = (part: string, label: string) =>
-    html`<pre class="preview" tabindex="0" aria-label=${label}>${userText(part)}</pre>`;
 
-  const { name } = EXPORTS[kind];
-  if (rest === "") return html`${block(head, name)} ${omitted(more, "character")}`;
-  return html`${block(head, name)}
-    <details class="rest">
-      <summary class="disclosure">The rest of the file, which follows from these rules</summary>
-      ${block(rest, "The rest of the file")} ${omitted(more, "character")}
-    </details>`;
+  const folded = showIf(rest !== "", html`<span class="rest">${userText(rest)}</span>`);
+  const toggle = html`<label class="unfold">
+    <input type="checkbox" /> Show the rest of the file, which follows from these rules
+  </label>`;
+  return html`<pre class="preview" tabindex="0" aria-label=${EXPORTS[kind].name}>${userText(head)}${folded}</pre>
+    ${showIf(rest !== "", toggle)} ${omitted(more, "character")}`;
 }
