@@ -8,7 +8,7 @@ use crate::plan::id::ChangeId;
 use crate::plan::renames::{MatchedChange, Matching};
 use crate::schema::{Action, Because, ChangedBy, Event, Grade, LinkKind, ReallyChanges};
 use json_diff::path::Path;
-use json_diff::sort::Order;
+use json_diff::sort::{Gather, Order};
 use std::collections::BTreeSet;
 
 /// The maximum causes listed per resource.
@@ -91,7 +91,7 @@ impl ReviewedPlan {
         let is_candidate =
             |name: &String| !ATTRIBUTES.identities.contains(name) && (name != "provider" || !may_be_upgrade);
         let candidates: BTreeSet<String> =
-            self.cause_paths(index).map(Path::first_name).filter(is_candidate).collect();
+            self.cause_paths(index).map(Path::first_name).filter(is_candidate).gather();
         candidates.len() + usize::from(change.printed.gaps.listed.cut_key.is_some()) > 1
             && !self.cause_paths(index).any(is_known)
     }

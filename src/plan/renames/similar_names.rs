@@ -3,7 +3,6 @@
 use super::lineage::Placement;
 use crate::model::{ConfigSyntax, ResourceChange, Section};
 use crate::schema::Action;
-use std::collections::BTreeSet;
 
 const STACK_TYPE: &str = "pulumi:pulumi:Stack";
 
@@ -16,8 +15,8 @@ pub fn is_sole_similar_pair(pair: &Placement) -> bool {
         return false;
     }
 
-    let mut shared = &words_in(&object.place.name) & &words_in(&slot.place.name);
-    shared.retain(|word| !change.r#type.to_lowercase().contains(word));
+    let (mut shared, new_words) = (words_in(&object.place.name), words_in(&slot.place.name));
+    shared.retain(|word| new_words.contains(word) && !change.r#type.to_lowercase().contains(word));
     if shared.is_empty() {
         return false;
     }
@@ -37,11 +36,12 @@ pub fn is_sole_similar_pair(pair: &Placement) -> bool {
     let own_name =
         own_resource.map(|stack| (stack.tool.parse_address)(&stack.address).name).unwrap_or_default();
     let stack_name = &objects.inputs.plan.stacks[change.stack].name;
-    !shared.is_subset(&words_in(&format!("{own_name} {stack_name}")))
+    let common = words_in(&format!("{own_name} {stack_name}"));
+    shared.iter().any(|word| !common.contains(word))
 }
 
 /// `ordersDb-2` has "orders" and "db".
-fn words_in(name: &str) -> BTreeSet<String> {
+fn words_in(name: &str) -> Vec<String> {
     let mut spaced = String::new();
     for letter in name.chars() {
         if letter.is_uppercase() && spaced.ends_with(char::is_lowercase) {

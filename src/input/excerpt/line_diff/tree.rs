@@ -18,6 +18,7 @@ use crate::syntax::{Annotations, JsonWriter};
 use indexmap::IndexMap;
 use json_diff::json::push_quoted;
 use json_diff::path::HIDDEN_PARENT;
+use json_diff::sort::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::iter::Peekable;
 use std::vec::IntoIter;
@@ -169,7 +170,7 @@ fn items_of(hunk: &Hunk, annotations: Annotations) -> Result<([Vec<Item>; 2], bo
         .iter()
         .filter(|line| is_json_member(line.text))
         .map(|line| line.offset_of(line.text.trim_start()))
-        .collect();
+        .gather();
     if sides.iter().flatten().any(|item| json_lines.contains(&item.offset)) {
         return Err("a line is not valid JSON");
     }
@@ -190,7 +191,7 @@ fn check_is_diff(hunk: &Hunk, sides: &[Vec<Item>; 2], is_json: bool) -> Result<(
             .iter()
             .filter(|item| item.is_changed)
             .filter_map(|item| item.key.as_deref())
-            .collect::<BTreeSet<_>>()
+            .gather::<BTreeSet<_>>()
     });
     let starts_with_context = hunk.lines.first().is_some_and(|line| !line.is_changed());
     let is_nested =

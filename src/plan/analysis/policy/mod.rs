@@ -25,10 +25,10 @@ mod warnings;
 use crate::model::Truth;
 use crate::syntax::cursor::Cursor;
 pub use documents::{PolicyPair, is_policy, policy_pairs};
+use json_diff::sort::Order;
 pub use pattern::is_broad_action;
 use read::{Policy, Statement, Symbols};
 use search::Search;
-use std::collections::BTreeSet;
 pub use warnings::Warning;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -107,6 +107,7 @@ fn gains<'p>(search: &Search, old: &'p Policy, new: &'p Policy) -> Vec<Gain<'p>>
 }
 
 fn only_in<'p>(own: &'p [Statement], others: &[Statement]) -> Vec<&'p Statement> {
-    let known: BTreeSet<_> = others.iter().map(|other| &other.tests).collect();
-    own.iter().filter(|statement| !known.contains(&statement.tests)).collect()
+    let mut known: Vec<_> = others.iter().map(|other| &other.tests).collect();
+    known.order();
+    own.iter().filter(|statement| known.binary_search(&&statement.tests).is_err()).collect()
 }

@@ -5,6 +5,7 @@ use crate::model::{HIDDEN, is_marker};
 use crate::syntax::cursor::Cursor;
 use json_diff::json::{self, Limits, NodeKind, quoted};
 use json_diff::pulumi_value::has_opaque;
+use json_diff::sort::Order;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How plans print a value that they do not show.
@@ -59,7 +60,7 @@ pub struct Test {
 
 impl Test {
     fn new(dimension: Dimension, mut patterns: Vec<Pattern>) -> Test {
-        patterns.sort();
+        patterns.order();
         patterns.dedup();
         Test { dimension, key: None, patterns, is_negated: false, accepts_absent: false, is_flag: false }
     }
@@ -248,7 +249,7 @@ impl Reader<'_> {
         if let Some(condition) = entry.get("Condition") {
             tests.extend(self.read_conditions(condition));
         }
-        tests.sort();
+        tests.order();
         self.policy.patterns.extend(tests.iter().flat_map(|test| &test.patterns).cloned());
 
         let partial = is_partial.then_some(self.partial_count);
@@ -328,7 +329,9 @@ impl Reader<'_> {
 
     /// A condition whose operator is not evaluated equals only itself.
     fn switch(&mut self, operator: &str, key: &str, values: Vec<Pattern>) -> Test {
-        let values: BTreeSet<Vec<Token>> = values.into_iter().map(|value| value.tokens).collect();
+        let mut values: Vec<Vec<Token>> = values.into_iter().map(|value| value.tokens).collect();
+        values.order();
+        values.dedup();
         Test::flag(Dimension::Switch(self.symbols.of(&format!("{operator} {key} {values:?}"))), true)
     }
 

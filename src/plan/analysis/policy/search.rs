@@ -15,6 +15,7 @@
 use super::pattern::{Pattern, Token, may_overlap};
 use super::read::{Dimension, Policy, Statement, Test};
 use crate::model::Truth;
+use json_diff::sort::Gather;
 use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -213,7 +214,7 @@ impl<'d> Descent<'d> {
 fn examples(wanted: &[&Test], opposing: &[&Test]) -> BTreeSet<Example> {
     let listed =
         wanted.iter().filter(|test| !test.is_negated).chain(opposing.iter().filter(|test| test.is_negated));
-    let mut examples: BTreeSet<Example> = listed.flat_map(|test| &test.patterns).cloned().map(Some).collect();
+    let mut examples: BTreeSet<Example> = listed.flat_map(|test| &test.patterns).cloned().map(Some).gather();
 
     let all = || wanted.iter().chain(opposing);
     if all().any(|test| test.is_flag) {

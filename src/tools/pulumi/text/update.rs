@@ -15,6 +15,7 @@ use crate::providers::quirks::short_type;
 use crate::tools::pulumi::stacks::STACK;
 use crate::tools::pulumi::step::StepRole;
 use indexmap::IndexMap;
+use json_diff::sort::{Gather, Order};
 use std::collections::BTreeSet;
 
 /// Each command that follows a preview, and that preview's.
@@ -51,7 +52,7 @@ fn changed_steps(run: &TextRun) -> Vec<String> {
     let changed = groups.iter().map(StepGroup::main).filter(|step| step.op != "same");
     let mut steps: Vec<String> =
         changed.map(|step| [step.op, &short_type(step.r#type), step.name].join(" ")).collect();
-    steps.sort();
+    steps.order();
     steps
 }
 
@@ -101,7 +102,7 @@ pub fn mark_unfinished(run: &mut TextRun) {
         .collect();
 
     // A replacement's own step follows the creation of the new object, so that part is done.
-    let replaced: BTreeSet<_> = run.blocks.iter().filter(|step| step.op == "replace").map(name_of).collect();
+    let replaced: BTreeSet<_> = run.blocks.iter().filter(|step| step.op == "replace").map(name_of).gather();
 
     for step in run.blocks.iter_mut().chain(&mut run.rows) {
         if step.is_table_row || replaced.contains(&name_of(step)) {
