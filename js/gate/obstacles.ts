@@ -93,7 +93,9 @@ export const isOnlyLikely = (report: Report, failOn: readonly GateCondition[]): 
   !hasRules(report) &&
   !isPlan(report) &&
   !isInferredReplacement(report) &&
-  report.conclusion.expected.verdict === "likely-replace";
+  report.conclusion.expected.verdict === "likely-replace" &&
+  // Against a live object, no verdict is definite, but the schema still says that the key replaces.
+  !report.conclusion.reasons.some(({ kind }) => kind === "no-template");
 
 /** Whether the types that the keys fit make a replacement likely. */
 export function isInferredReplacement(report: Report): boolean {
