@@ -4,9 +4,8 @@ use super::address::{WantedInstance, is_around};
 use super::details::{CloudFormationDetails, Printing, PulumiDetails, TerraformDetails};
 use super::origin::{AttributeTrace, DependsOn, ModuleInputs};
 use super::profile::ToolProfile;
-use crate::schema::{
-    Action, AddressMove, CallEnd, Certainty, DiffKind, Event, Grade, LinkKind, OldIs, ProviderMethod, Stated,
-};
+use super::spans::{ChangeValues, SideSpans};
+use crate::schema::{Action, Certainty, Event, Grade, LinkKind, OldIs, Stated};
 use json_diff::diagnostic::Span;
 use json_diff::path::{Path, Step};
 use json_diff::path_set::PatternSet;
@@ -113,29 +112,6 @@ pub struct ResourceChange {
     pub cloudformation: CloudFormationDetails,
 }
 
-/// A change of the provider that manages a resource.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ProviderChange {
-    /// Another version of the default provider takes over.
-    Upgrade(AddressMove),
-    /// The resource moves to another provider.
-    Switch(AddressMove),
-    /// The provider itself is replaced.
-    Replacement,
-    /// The input does not name the providers.
-    Unspecified,
-}
-
-impl ProviderChange {
-    /// The old and the new provider's name, if they differ and the input has them.
-    pub fn names(&self) -> Option<&AddressMove> {
-        match self {
-            ProviderChange::Upgrade(names) | ProviderChange::Switch(names) => Some(names),
-            ProviderChange::Replacement | ProviderChange::Unspecified => None,
-        }
-    }
-}
-
 /// A removed resource's successor under another address.
 #[derive(Clone, Debug)]
 pub struct Rename {
@@ -146,25 +122,6 @@ pub struct Rename {
     pub has_changes: bool,
     /// Properties that force replacement even under the old address, and whether each is derived from the construct path.
     pub forcing: Vec<(String, bool)>,
-}
-
-/// One call in a provider log.
-#[derive(Clone, Debug)]
-pub struct LoggedCall {
-    pub method: ProviderMethod,
-    pub end: CallEnd,
-    pub is_preview: bool,
-    /// Whether the request included prior values.
-    pub has_old: bool,
-    /// The properties that `Check` refused.
-    pub refused: Vec<String>,
-    pub ignore_changes: Vec<String>,
-    /// Request and response values. For `Diff`, the two compared sides.
-    pub values: SideSpans,
-    /// The `Diff` response.
-    pub provider_diff: Option<Span>,
-    /// Properties that the response declares stable.
-    pub stables: Vec<String>,
 }
 
 /// The shape of a resource's configuration.
@@ -223,54 +180,6 @@ fn dotted(path: &[Step]) -> String {
 
 /// Settings by name, each as JSON.
 pub type Settings = BTreeMap<String, String>;
-
-/// The location of a change's values in the source.
-#[derive(Clone, Debug)]
-pub enum ChangeValues {
-    Pair(SideSpans),
-    /// Three-way values for the changed paths only.
-    Changes(Vec<StatedChange>),
-    /// The plan states only an action.
-    None,
-}
-
-/// A side is `None` if the resource does not exist on it.
-#[derive(Clone, Debug, Default)]
-pub struct SideSpans {
-    pub old: Option<Span>,
-    pub new: Option<Span>,
-    /// A mask over `new`, with `true` for values known after apply.
-    pub unknown: Option<Span>,
-    /// Set if the input hides values. They are unknown on both sides, never absent. The mask has the shape of `unknown`, and is
-    /// empty if the input hides even their names.
-    pub elided: Option<Span>,
-    /// The prior outputs.
-    pub state: Option<Span>,
-    /// Whether the provider compares with `state` instead of `old`.
-    pub is_state: bool,
-    /// Unless `is_state` is set: the paths at which `state` overrides `old`.
-    pub state_paths: Vec<Path>,
-    /// With `is_state`: the differences that the provider found in `state`, if it lists them. Other values that the program did not
-    /// edit count as unchanged.
-    pub state_diff: Option<Vec<(Path, DiffKind)>>,
-    /// Whether `new` includes outputs, so that an output missing from it was removed.
-    pub new_has_outputs: bool,
-}
-
-/// The change at one path of a three-way plan.
-#[derive(Clone, Debug)]
-pub struct StatedChange {
-    pub path: Path,
-    pub action: Option<String>,
-    /// The plan's stated reason.
-    pub reason: Option<String>,
-    /// The value in state.
-    pub old: Option<Span>,
-    /// The desired value.
-    pub new: Option<Span>,
-    /// The live value.
-    pub remote: Option<Span>,
-}
 
 /// A reference to another resource.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -1,8 +1,9 @@
 //! The parts of a [`ResourceChange`](super::ResourceChange) that only some readers set.
 
-use super::change::{LoggedCall, ProviderChange};
 use super::hidden::Gaps;
-use crate::schema::Event;
+use super::spans::SideSpans;
+use crate::schema::{AddressMove, CallEnd, Event, ProviderMethod};
+use json_diff::diagnostic::Span;
 use json_diff::path::Path;
 
 /// How the input printed the values, if it did not print all of them exactly. A reader of complete JSON leaves this alone.
@@ -84,4 +85,46 @@ impl Default for CloudFormationDetails {
             reevaluated_properties: Vec::new(),
         }
     }
+}
+
+/// A change of the provider that manages a resource.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ProviderChange {
+    /// Another version of the default provider takes over.
+    Upgrade(AddressMove),
+    /// The resource moves to another provider.
+    Switch(AddressMove),
+    /// The provider itself is replaced.
+    Replacement,
+    /// The input does not name the providers.
+    Unspecified,
+}
+
+impl ProviderChange {
+    /// The old and the new provider's name, if they differ and the input has them.
+    pub fn names(&self) -> Option<&AddressMove> {
+        match self {
+            ProviderChange::Upgrade(names) | ProviderChange::Switch(names) => Some(names),
+            ProviderChange::Replacement | ProviderChange::Unspecified => None,
+        }
+    }
+}
+
+/// One call in a provider log.
+#[derive(Clone, Debug)]
+pub struct LoggedCall {
+    pub method: ProviderMethod,
+    pub end: CallEnd,
+    pub is_preview: bool,
+    /// Whether the request included prior values.
+    pub has_old: bool,
+    /// The properties that `Check` refused.
+    pub refused: Vec<String>,
+    pub ignore_changes: Vec<String>,
+    /// Request and response values. For `Diff`, the two compared sides.
+    pub values: SideSpans,
+    /// The `Diff` response.
+    pub provider_diff: Option<Span>,
+    /// Properties that the response declares stable.
+    pub stables: Vec<String>,
 }

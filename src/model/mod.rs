@@ -9,6 +9,7 @@ mod mangled;
 mod origin;
 mod plan;
 mod profile;
+mod spans;
 mod truth;
 
 pub use address::{
@@ -16,14 +17,14 @@ pub use address::{
     selects_instance,
 };
 pub use attributes::{ATTRIBUTES, unmarked_copies};
-pub use change::{
-    ChangeValues, Dependency, LoggedCall, OldObject, ProviderChange, Rename, ResourceChange, Section,
-    Settings, SideSpans, StatedChange, WrittenResource,
+pub use change::{Dependency, OldObject, Rename, ResourceChange, Section, Settings, WrittenResource};
+pub use details::{
+    CloudFormationDetails, LoggedCall, Printing, ProviderChange, PulumiDetails, TerraformDetails,
 };
-pub use details::{CloudFormationDetails, Printing, PulumiDetails, TerraformDetails};
 pub use hidden::{Gaps, HIDDEN, Listing, OmittedMembers, ResourceSide, Seen, UNNAMED, is_marker};
 pub use mangled::is_mangled;
 pub use origin::{AttributeTrace, DependsOn, ModuleInputs, TracedOrigin};
 pub use plan::{ComparedSides, Plan, Segment, SegmentStatus};
 pub use profile::{AccessRole, ConfigSyntax, ReferenceDetail, ToolProfile};
+pub use spans::{ChangeValues, SideSpans, StatedChange};
 pub use truth::Truth;

@@ -13,6 +13,7 @@ pub mod yaml;
 
 pub use annotation::{Annotations, UNQUOTED, have_conflict};
 pub use detect::is_yaml;
+pub use literal::ELLIPSIS_KEY;
 pub use name::Syntax;
 pub use writer::{JsonWriter, point};
 
@@ -22,9 +23,6 @@ use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, Limits, ParseFailure, Source};
 use json_diff::pulumi_value;
 use std::ops::Range;
-
-/// The key under which `...` among the members of an object is kept.
-pub const ELLIPSIS_KEY: &str = "...";
 
 /// Reads a document in any supported syntax. Unless it is JSON, its problems include a note that names the syntax.
 ///

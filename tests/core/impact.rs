@@ -52,10 +52,13 @@ fn types_are_classified() {
         ),
         ("snowflake_execute snowflake_future_table datadog_future_store", (Possible, true)),
         ("aws_instance random:index/randomId:RandomId azure:datafactory/factory:Factory", (Possible, false)),
-        ("aws_route aws_iam_future google_storage_bucket_iam_member vault_policy null_resource", (No, false)),
+        (
+            "aws_route awscc_iam_role aws_iam_future google_storage_bucket_iam_member vault_policy null_resource",
+            (No, false),
+        ),
         ("kubernetes:apps/v1:Deployment aws:rds/subnetGroup:SubnetGroup pulumi:providers:aws", (No, false)),
         (
-            "aws_future_database awscc_iam_role acme_policy aws_fsx_data_repository_association",
+            "aws_future_database awscc_future_database acme_policy aws_fsx_data_repository_association",
             (Possible, true),
         ),
         (

@@ -7,7 +7,7 @@
 
 use super::loose::read_abbreviated;
 use super::omissions::mark_omitted;
-use super::{Excerpt, ExcerptPair, edited_source, note};
+use super::pair::{Excerpt, ExcerptPair, edited_source, note};
 use crate::schema::Input;
 use crate::syntax::literal::tokens;
 use json_diff::json::{Limits, Source};

@@ -10,7 +10,7 @@
 //! A document that is cut off without `...` stays an error.
 
 use super::omissions::{has_dots, mark_omitted};
-use super::{Excerpt, ExcerptPair, edited_source, note};
+use super::pair::{Excerpt, ExcerptPair, edited_source, note};
 use crate::schema::Input;
 use crate::syntax::cursor::Cursor;
 use crate::syntax::literal::tokens;

@@ -8,40 +8,15 @@ mod ansible;
 mod line_diff;
 mod loose;
 mod omissions;
+mod pair;
 
 pub use line_diff::outranks_plan_fragment;
 pub use loose::read_pasted;
+pub use pair::{Excerpt, ExcerptPair};
 
-use crate::schema::Input;
 use crate::tools::common::copied;
 use crate::tools::common::decode::decode;
-use crate::tools::common::edit::edited;
-use json_diff::diagnostic::{Code, Problem};
-use json_diff::json::{Document, Limits, Origin, ParseFailure, Source};
-use json_diff::path::Path;
-use std::ops::Range;
-
-/// What is known about two documents that are only parts of a resource.
-#[derive(Default)]
-pub struct Excerpt {
-    pub notes: Vec<(Input, Problem)>,
-    /// The text to which the positions in the notes refer.
-    pub source: Source,
-    /// Whether the old side is what the user wrote or applied, so that no key is open.
-    pub has_old_inputs: bool,
-    pub unread_hunks: usize,
-    /// The values that may be secret because of lines that the input omits.
-    pub secrets: Vec<Path>,
-    /// If the documents hold several files, the top-level key of each.
-    pub files: Vec<String>,
-    /// The keys that stand for parents which a line diff does not show.
-    pub hidden_parents: Vec<Path>,
-}
-
-pub struct ExcerptPair {
-    pub documents: [Document; 2],
-    pub excerpt: Excerpt,
-}
+use json_diff::json::{Limits, ParseFailure, Source};
 
 /// Reads one input that shows both sides of a change in part. Returns `None` if it is no such input, and an error if it is a
 /// line diff of which no hunk can be read.
@@ -58,16 +33,4 @@ pub fn read_diff(bytes: Vec<u8>, limits: Limits) -> Option<Result<ExcerptPair, P
         Some(Ok(pair)) => Some(Ok(pair)),
         failure => ansible::read(&source, limits).map(Ok).or(failure),
     }
-}
-
-fn note(message: &str) -> Problem {
-    Problem::new(Code::Excerpt, message, None)
-}
-
-/// A copy of a text with some ranges replaced. Its positions refer to the original.
-fn edited_source(source: &Source, edits: &[(Range<usize>, impl AsRef<str>)]) -> Source {
-    let (text, offsets) = edited(source.text(), edits);
-    let copy = Source::from(text);
-    copy.set_origin(Some(Origin::edited(source.clone(), offsets)));
-    copy
 }

@@ -2,7 +2,7 @@
 //!
 //! Against `{"name": "a", "size": 5}`, `{"name": "a", ...}` becomes `{"size": OMITTED, "name": "a"}`.
 
-use super::edited_source;
+use super::pair::edited_source;
 use crate::syntax::cursor::Cursor;
 use crate::syntax::literal::tokens;
 use crate::syntax::{self, ELLIPSIS_KEY};

@@ -1,11 +1,18 @@
 //! The results of analyzing a resource.
 
-use super::security::SecurityReview;
 use crate::plan::id::ChangeId;
 use crate::providers::quirks::{AttributeFact, Conflict};
 use crate::report::AssessedDifference;
-use crate::schema::{Classification, GroupingKeys, ReallyChanges};
+use crate::schema::{Classification, GroupingKeys, ReallyChanges, SecurityChange};
 use json_diff::path::Path;
+
+#[derive(Default)]
+pub struct SecurityReview {
+    /// Those that may weaken security come first.
+    pub changes: Vec<SecurityChange>,
+    /// The paths of the IAM policies that are rewritten, with the same access.
+    pub rewritten_policies: Vec<Path>,
+}
 
 /// Findings, `because`, `reallyChanges` and fixes are projections of this.
 #[derive(Default)]

@@ -5,6 +5,7 @@
 //!
 //! It reads values before redaction, except those that the input or a rule hides, and names only the grants that a report displays.
 
+use super::analyzed::SecurityReview;
 use super::permissions::{
     MAX_GRANTS, PRIVILEGED, Permissions, is_deny_rule, is_open_range, narrows_traffic,
     starts_with_short_prefix,
@@ -53,14 +54,6 @@ const MAX_WORD_LENGTH: usize = 60;
 
 /// The attributes that limit who may use a Lambda permission.
 const INVOKER_LIMITS: [&str; 3] = ["sourcearn", "sourceaccount", "principalorgid"];
-
-#[derive(Default)]
-pub struct SecurityReview {
-    /// Those that may weaken security come first.
-    pub changes: Vec<SecurityChange>,
-    /// The paths of the IAM policies that are rewritten, with the same access.
-    pub rewritten_policies: Vec<Path>,
-}
 
 impl ReviewedPlan {
     pub(in crate::plan) fn review_security(

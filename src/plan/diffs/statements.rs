@@ -25,7 +25,7 @@ struct StatementItem {
 
 /// The items of a statement's values, by their path inside it. A string is a list of one.
 #[derive(Clone, Default)]
-struct Statement(IndexMap<String, Vec<StatementItem>>);
+struct ShownStatement(IndexMap<String, Vec<StatementItem>>);
 
 impl ReviewedPlan {
     pub fn statement_changes(&self, id: ChangeId) -> Vec<StatementChange> {
@@ -85,8 +85,12 @@ fn split_index(path: &str) -> Option<(&str, &str)> {
 }
 
 /// `None` if a value is hidden or redacted, or a statement is no object.
-fn statements_of(policy: &str, values: &[AttributeValue], document: &Document) -> Option<Vec<Statement>> {
-    let mut statements: IndexMap<&str, Statement> = IndexMap::new();
+fn statements_of(
+    policy: &str,
+    values: &[AttributeValue],
+    document: &Document,
+) -> Option<Vec<ShownStatement>> {
+    let mut statements: IndexMap<&str, ShownStatement> = IndexMap::new();
     for AttributeValue { path, value, .. } in values {
         let Some(rest) = path.strip_prefix(policy) else { continue };
         let (index, member) = split_index(rest)?;
@@ -112,15 +116,15 @@ fn split_list(json: &str) -> Vec<String> {
 }
 
 /// Returns the statements that only the old side has, then those of the new side.
-fn whole_statements(policy: &str, old: &[Statement], new: &[Statement]) -> Vec<StatementChange> {
+fn whole_statements(policy: &str, old: &[ShownStatement], new: &[ShownStatement]) -> Vec<StatementChange> {
     unmatched(old, new).iter().map(|each| each.whole.to_change(policy, each.is_added)).collect()
 }
 
 /// Returns the removed grants, then the added grants.
-fn changes_of(policy: &str, old: &[Statement], new: &[Statement]) -> Vec<StatementChange> {
+fn changes_of(policy: &str, old: &[ShownStatement], new: &[ShownStatement]) -> Vec<StatementChange> {
     let edited = unmatched(old, new);
 
-    let mut shown: Vec<Option<&Statement>> = vec![None; edited.len()];
+    let mut shown: Vec<Option<&ShownStatement>> = vec![None; edited.len()];
     for group in related_groups(&edited) {
         let can_abridge = can_abridge(&group.iter().map(|index| &edited[*index]).collect::<Vec<_>>());
         for index in group {
@@ -138,7 +142,7 @@ fn changes_of(policy: &str, old: &[Statement], new: &[Statement]) -> Vec<Stateme
         .collect()
 }
 
-fn unmatched<'s>(old: &'s [Statement], new: &'s [Statement]) -> Vec<EditedStatement<'s>> {
+fn unmatched<'s>(old: &'s [ShownStatement], new: &'s [ShownStatement]) -> Vec<EditedStatement<'s>> {
     let mut edited = Vec::new();
     for (own, others, is_added) in [(old, new, false), (new, old, true)] {
         let changed = own.iter().filter(|each| others.iter().all(|other| !each.is_equal_except(other, &[])));
@@ -153,7 +157,7 @@ fn unmatched<'s>(old: &'s [Statement], new: &'s [Statement]) -> Vec<EditedStatem
 
 /// A statement that only one side has.
 struct EditedStatement<'s> {
-    whole: &'s Statement,
+    whole: &'s ShownStatement,
     is_added: bool,
     own_part: OwnPart,
 }
@@ -161,7 +165,7 @@ struct EditedStatement<'s> {
 /// The grants of a statement that the other side lacks.
 enum OwnPart {
     Nothing,
-    Exactly(Statement),
+    Exactly(ShownStatement),
     /// They are not all the combinations of some actions and some resources, so no one sentence has just these.
     Scattered,
 }
@@ -199,12 +203,12 @@ fn can_abridge(group: &[&EditedStatement]) -> bool {
     !is_scattered && (is_one_sided || stays(ACTION) || stays(RESOURCE))
 }
 
-impl Statement {
+impl ShownStatement {
     fn set(&self, path: &str) -> BTreeSet<&str> {
         self.0.get(path).into_iter().flatten().map(|item| item.written.as_str()).collect()
     }
 
-    fn is_equal_except(&self, other: &Statement, ignored: &[&str]) -> bool {
+    fn is_equal_except(&self, other: &ShownStatement, ignored: &[&str]) -> bool {
         let mut paths = self.0.keys().chain(other.0.keys());
         paths.all(|path| {
             let is_in_both = self.0.contains_key(path) && other.0.contains_key(path);
@@ -221,14 +225,14 @@ impl Statement {
         if self.0.contains_key(path) { self.set(path).into_iter().map(Some).collect() } else { vec![None] }
     }
 
-    fn shares_grant(&self, other: &Statement) -> bool {
+    fn shares_grant(&self, other: &ShownStatement) -> bool {
         let shares_item = |path| self.items(path).into_iter().any(|item| other.lists(path, item));
         self.is_equal_except(other, &[ACTION, RESOURCE]) && shares_item(ACTION) && shares_item(RESOURCE)
     }
 
     /// The statement without the resources and actions that `others` cover completely.
-    fn own_part(&self, others: &[Statement]) -> OwnPart {
-        let alike: Vec<&Statement> =
+    fn own_part(&self, others: &[ShownStatement]) -> OwnPart {
+        let alike: Vec<&ShownStatement> =
             others.iter().filter(|other| self.is_equal_except(other, &[ACTION, RESOURCE])).collect();
 
         let mut own_actions = BTreeSet::new();

@@ -29,6 +29,10 @@ impl ReviewedPlan {
             return superseded;
         }
         let created = self.referents(&[Action::Create], &[Action::Delete, Action::Forget]);
+        let mut created_by_type: BTreeMap<String, Vec<ChangeId>> = BTreeMap::new();
+        for id in self.with_actions(&[Action::Create]) {
+            created_by_type.entry(self.changes()[id].r#type.clone()).or_default().push(id);
+        }
 
         for user in self.with_actions(&[Action::Update, Action::Replace]) {
             let Some(sides) = self.documents(user) else { continue };
@@ -41,12 +45,12 @@ impl ReviewedPlan {
                     gained.extend(self.created_dependencies(user, property));
                 }
 
-                // Text has no references, so an unknown value there may come from the object that takes the old one's place.
+                // Text has no references, so an unknown value there may come from the only created object of that type.
                 let is_unlinked = new.has_unknown && self.changes()[user].has_elided_values();
                 for lost in referents_only_in(old, new, &removed) {
-                    let other_half = if is_unlinked { self.other_half(lost) } else { None };
-                    let swapped = other_half.map(|(created, _)| created);
-                    if gained.iter().chain(&swapped).any(|new| self.is_empty_successor(lost, *new)) {
+                    let of_type = created_by_type.get(self.changes()[lost].r#type.as_str());
+                    let sole = of_type.filter(|all| is_unlinked && all.len() == 1).into_iter().flatten();
+                    if gained.iter().chain(sole).any(|new| self.is_empty_successor(lost, *new)) {
                         superseded.insert(lost);
                     }
                 }

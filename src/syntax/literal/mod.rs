@@ -4,12 +4,14 @@
 
 pub mod tokens;
 
-use super::ELLIPSIS_KEY;
 use super::annotation::{Annotations, CLASS_KEY};
 use super::name::Syntax;
 use super::writer::{JsonWriter, point};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{is_number, push_quoted};
+
+/// The key under which `...` among the members of an object is kept.
+pub const ELLIPSIS_KEY: &str = "...";
 
 /// Bounds recursion.
 const MAX_DEPTH: u32 = 200;

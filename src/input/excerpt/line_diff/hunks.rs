@@ -4,6 +4,9 @@ use crate::tools::common::edit::lines;
 use crate::tools::common::terminal::{strip_ansi, strip_timestamp};
 use std::borrow::Cow;
 
+/// Why a hunk cannot be read. It never quotes a line.
+pub type Unread = &'static str;
+
 /// A line of the input without its ending, colors and timestamp.
 pub struct PlainLine<'t> {
     text: Cow<'t, str>,
@@ -30,7 +33,7 @@ pub enum Sign {
 
 /// A line of a hunk, without its sign.
 #[derive(Clone, Copy)]
-pub struct DiffLine<'t> {
+pub struct HunkLine<'t> {
     pub sign: Sign,
     pub text: &'t str,
     /// The end of the line in the input.
@@ -39,7 +42,7 @@ pub struct DiffLine<'t> {
     is_verbatim: bool,
 }
 
-impl DiffLine<'_> {
+impl HunkLine<'_> {
     pub fn is_changed(&self) -> bool {
         self.sign != Sign::Context
     }
@@ -59,7 +62,7 @@ impl DiffLine<'_> {
 }
 
 pub struct Hunk<'t> {
-    pub lines: Vec<DiffLine<'t>>,
+    pub lines: Vec<HunkLine<'t>>,
     /// An index into [`LineDiff::files`].
     pub file: usize,
     /// Without a header, the signs may be the bullets of a list, and the first column may be at any depth.
@@ -232,7 +235,7 @@ impl<'t> Splitter<'t> {
         }
 
         let is_verbatim = matches!(line.text, Cow::Borrowed(_));
-        let line = DiffLine { sign, text: content, end: line.end, is_verbatim };
+        let line = HunkLine { sign, text: content, end: line.end, is_verbatim };
         if !self.hunk.lines.is_empty() || line.is_changed() || !line.is_blank() {
             self.hunk.lines.push(line);
         }
@@ -251,7 +254,7 @@ impl<'t> Splitter<'t> {
         let mut ended = std::mem::replace(&mut self.hunk, next);
 
         while ended.lines.pop_if(|line| line.is_blank() && !line.is_changed()).is_some() {}
-        if ended.lines.iter().any(DiffLine::is_changed) {
+        if ended.lines.iter().any(HunkLine::is_changed) {
             self.diff.hunks.push(ended);
         }
     }

@@ -3,8 +3,8 @@
 //! `- name: web` is two items: an element, and a member inside it. The YAML parser converts each value, so that it has the type
 //! that it would have in the whole document.
 
-use super::Unread;
-use super::hunks::DiffLine;
+use super::hunks::HunkLine;
+use super::hunks::Unread;
 use crate::syntax::literal::{self, tokens};
 use crate::syntax::{Annotations, yaml};
 use json_diff::json::{self, Limits};
@@ -62,7 +62,7 @@ impl Item {
 }
 
 /// Returns `None` unless every line is JSON.
-pub fn json_items(lines: &[DiffLine]) -> Option<Vec<Item>> {
+pub fn json_items(lines: &[HunkLine]) -> Option<Vec<Item>> {
     let mut items: Vec<Option<Item>> = lines.iter().filter(|line| !line.is_blank()).map(json_item).collect();
 
     // A paste may end inside an unchanged line.
@@ -71,7 +71,7 @@ pub fn json_items(lines: &[DiffLine]) -> Option<Vec<Item>> {
     items.into_iter().collect()
 }
 
-fn json_item(line: &DiffLine) -> Option<Item> {
+fn json_item(line: &HunkLine) -> Option<Item> {
     let text = line.text.trim_start();
     let (key, value) = match quoted_key(text) {
         Some((key, value)) => (Some(key), value.trim_start()),
@@ -93,7 +93,7 @@ fn json_item(line: &DiffLine) -> Option<Item> {
     })
 }
 
-fn json_leaf(line: &DiffLine, value: &str) -> Option<Leaf> {
+fn json_leaf(line: &HunkLine, value: &str) -> Option<Leaf> {
     let (json, rest) = value.split_at(literal::parse_prefix(value).ok()?.length);
     if !is_line_end(rest) || json::read(json.into(), Limits::default()).is_err() {
         return None;
@@ -120,7 +120,7 @@ fn quoted_key(text: &str) -> Option<(String, &str)> {
     Some((key, text[length..].trim_start().strip_prefix(':')?))
 }
 
-pub fn yaml_items(lines: &[DiffLine], annotations: Annotations) -> Result<Vec<Item>, Unread> {
+pub fn yaml_items(lines: &[HunkLine], annotations: Annotations) -> Result<Vec<Item>, Unread> {
     let mut parser = YamlItems {
         rest: lines,
         annotations,
@@ -136,7 +136,7 @@ pub fn yaml_items(lines: &[DiffLine], annotations: Annotations) -> Result<Vec<It
 }
 
 struct YamlItems<'h, 't> {
-    rest: &'h [DiffLine<'t>],
+    rest: &'h [HunkLine<'t>],
     annotations: Annotations,
     items: Vec<Item>,
     /// The parent of a line is shown if an earlier item has less indentation.
@@ -146,7 +146,7 @@ struct YamlItems<'h, 't> {
 }
 
 impl<'h, 't> YamlItems<'h, 't> {
-    fn read_line(&mut self, line: &DiffLine) -> Result<(), Unread> {
+    fn read_line(&mut self, line: &HunkLine) -> Result<(), Unread> {
         let indent = line.indent();
         let mut text = &line.text[indent..];
         let may_be_text = indent > 0 && indent <= self.least_indent;
@@ -179,14 +179,14 @@ impl<'h, 't> YamlItems<'h, 't> {
         }
     }
 
-    fn push(&mut self, line: &DiffLine, text: &str, key: Option<String>, indent: usize) {
+    fn push(&mut self, line: &HunkLine, text: &str, key: Option<String>, indent: usize) {
         let (is_changed, offset) = (line.is_changed(), line.offset_of(text));
         self.items.push(Item { indent, key, content: Content::Opens(None), is_changed, offset });
         self.least_indent = self.least_indent.min(indent);
     }
 
     /// Unchanged text is the end of a multi-line string, and so is everything before it.
-    fn skip_text(&mut self, line: &DiffLine) -> Result<(), Unread> {
+    fn skip_text(&mut self, line: &HunkLine) -> Result<(), Unread> {
         if line.is_changed() || self.items.iter().any(|item| item.is_changed) {
             return Err(IN_TEXT);
         }
@@ -198,14 +198,14 @@ impl<'h, 't> YamlItems<'h, 't> {
     }
 
     /// Reads the value of the last item, whose key or dash is in `column`. `first` is the part in its own line.
-    fn read_value(&mut self, line: &DiffLine, first: &str, column: usize) -> Result<(), Unread> {
+    fn read_value(&mut self, line: &HunkLine, first: &str, column: usize) -> Result<(), Unread> {
         let is_empty = first.trim().is_empty() || first.starts_with('#');
         if is_empty && !self.continues_with_scalar(column) {
             return Ok(());
         }
 
         let more = self.take_deeper_lines(column);
-        let is_changed = line.is_changed() || more.iter().any(DiffLine::is_changed);
+        let is_changed = line.is_changed() || more.iter().any(HunkLine::is_changed);
         let (json, is_ambiguous) = match yaml_value(first, more, column, self.annotations) {
             Some(value) => value,
             None if is_changed => return Err(IN_TEXT),
@@ -222,7 +222,7 @@ impl<'h, 't> YamlItems<'h, 't> {
     }
 
     fn continues_with_scalar(&self, column: usize) -> bool {
-        let is_content = |line: &&DiffLine| !line.is_blank() && !line.text.trim_start().starts_with('#');
+        let is_content = |line: &&HunkLine| !line.is_blank() && !line.text.trim_start().starts_with('#');
         self.rest.iter().find(is_content).is_some_and(|next| {
             let text = next.text.trim_start();
             let is_item = text.trim_end() == "-" || text.starts_with("- ") || yaml_key(text, false).is_some();
@@ -230,7 +230,7 @@ impl<'h, 't> YamlItems<'h, 't> {
         })
     }
 
-    fn take_deeper_lines(&mut self, column: usize) -> &'h [DiffLine<'t>] {
+    fn take_deeper_lines(&mut self, column: usize) -> &'h [HunkLine<'t>] {
         let count = self.rest.iter().take_while(|line| line.is_blank() || line.indent() > column).count();
         let (deeper, rest) = self.rest.split_at(count);
         self.rest = rest;
@@ -260,7 +260,7 @@ fn yaml_key(text: &str, may_be_text: bool) -> Option<(String, &str)> {
 /// Converts a value as the member of a mapping in column one. Also returns whether its type is ambiguous.
 fn yaml_value(
     first: &str,
-    more: &[DiffLine],
+    more: &[HunkLine],
     column: usize,
     annotations: Annotations,
 ) -> Option<(String, bool)> {

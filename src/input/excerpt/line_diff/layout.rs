@@ -5,16 +5,16 @@
 
 use super::hunks::{DiffFile, Hunk};
 use super::secrets::SecretScope;
-use super::tree::{HunkTrees, Node};
+use super::tree::{HunkNode, HunkTrees};
 use indexmap::IndexMap;
 use json_diff::path::{HIDDEN_PARENT, Path, Step, hidden_parent};
 use std::collections::BTreeMap;
 
-type Members = IndexMap<String, Node>;
+type NodeMembers = IndexMap<String, HunkNode>;
 type ReadHunk<'h, 't> = (&'h Hunk<'t>, HunkTrees);
 
-pub struct Layout {
-    pub roots: [Node; 2],
+pub struct HunkLayout {
+    pub roots: [HunkNode; 2],
     /// What each hunk shows about its secrets, under the paths of its keys.
     pub scopes: BTreeMap<Path, SecretScope>,
     /// Empty for a single file.
@@ -22,21 +22,21 @@ pub struct Layout {
     pub hidden_parents: Vec<Path>,
 }
 
-impl Layout {
-    pub fn new(files: &[DiffFile], hunks: Vec<ReadHunk>) -> Layout {
+impl HunkLayout {
+    pub fn new(files: &[DiffFile], hunks: Vec<ReadHunk>) -> HunkLayout {
         let mut by_file: IndexMap<usize, Vec<ReadHunk>> = IndexMap::new();
         for (hunk, trees) in hunks {
             by_file.entry(hunk.file).or_default().push((hunk, trees));
         }
 
-        let mut layout = Layout {
+        let mut layout = HunkLayout {
             roots: [empty_map(), empty_map()],
             scopes: BTreeMap::new(),
             files: Vec::new(),
             hidden_parents: Vec::new(),
         };
         let has_several_files = by_file.len() > 1;
-        let mut of_files = [Members::new(), Members::new()];
+        let mut of_files = [NodeMembers::new(), NodeMembers::new()];
 
         for (index, hunks) in by_file {
             if !has_several_files {
@@ -52,12 +52,12 @@ impl Layout {
             layout.files.push(name);
         }
 
-        layout.roots = of_files.map(|members| Node::Map(members, None));
+        layout.roots = of_files.map(|members| HunkNode::Map(members, None));
         layout
     }
 
     /// Returns both sides of one file, which is at `prefix`.
-    fn place(&mut self, file: &DiffFile, mut hunks: Vec<ReadHunk>, prefix: &[Step]) -> [Node; 2] {
+    fn place(&mut self, file: &DiffFile, mut hunks: Vec<ReadHunk>, prefix: &[Step]) -> [HunkNode; 2] {
         let is_single = hunks.len() == 1;
         let is_whole = |(_, trees): &mut ReadHunk| {
             is_single
@@ -69,7 +69,7 @@ impl Layout {
             return trees.sides;
         }
 
-        let mut placed = [Members::new(), Members::new()];
+        let mut placed = [NodeMembers::new(), NodeMembers::new()];
         for (_, trees) in hunks {
             let scope = SecretScope::new(file, &trees);
             let hidden = hidden_parent(self.hidden_parents.len());
@@ -89,15 +89,15 @@ impl Layout {
                 all.extend(members);
             }
         }
-        placed.map(|members| Node::Map(members, None))
+        placed.map(|members| HunkNode::Map(members, None))
     }
 }
 
-fn empty_map() -> Node {
-    Node::Map(Members::new(), None)
+fn empty_map() -> HunkNode {
+    HunkNode::Map(NodeMembers::new(), None)
 }
 
-fn unused_name(name: &str, used: &Members) -> String {
+fn unused_name(name: &str, used: &NodeMembers) -> String {
     let is_usable = !name.is_empty() && !used.contains_key(name);
     if is_usable {
         name.to_owned()
@@ -107,22 +107,25 @@ fn unused_name(name: &str, used: &Members) -> String {
 }
 
 /// The members that a hunk adds to the top level. `hidden` is the key for its hidden parent.
-fn top_level_members(trees: HunkTrees, placed: &[Members; 2], hidden: &str) -> [Members; 2] {
+fn top_level_members(trees: HunkTrees, placed: &[NodeMembers; 2], hidden: &str) -> [NodeMembers; 2] {
     let is_taken = |key: &String| placed.iter().any(|members| members.contains_key(key));
-    let has_own_keys = |side: &Node| matches!(side, Node::Map(members, _) if !members.keys().any(is_taken));
+    let has_own_keys =
+        |side: &HunkNode| matches!(side, HunkNode::Map(members, _) if !members.keys().any(is_taken));
     let keeps_keys = trees.is_rooted && trees.sides.iter().all(has_own_keys);
 
-    let renamed =
-        |(key, value): (String, Node)| (if key == HIDDEN_PARENT { hidden.to_owned() } else { key }, value);
+    let renamed = |(key, value): (String, HunkNode)| {
+        (if key == HIDDEN_PARENT { hidden.to_owned() } else { key }, value)
+    };
     trees.sides.map(|side| match side {
-        Node::Map(members, _) if keeps_keys => members.into_iter().map(renamed).collect(),
-        side => Members::from([(hidden.to_owned(), side)]),
+        HunkNode::Map(members, _) if keeps_keys => members.into_iter().map(renamed).collect(),
+        side => NodeMembers::from([(hidden.to_owned(), side)]),
     })
 }
 
-fn remove_unchanged_version(sides: &mut [Members; 2]) {
+fn remove_unchanged_version(sides: &mut [NodeMembers; 2]) {
     const KEY: &str = "apiVersion";
-    if let [Some(Node::Leaf(old)), Some(Node::Leaf(new))] = sides.each_ref().map(|members| members.get(KEY))
+    if let [Some(HunkNode::Leaf(old)), Some(HunkNode::Leaf(new))] =
+        sides.each_ref().map(|members| members.get(KEY))
         && old.json == new.json
     {
         for members in sides {

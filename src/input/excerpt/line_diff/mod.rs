@@ -22,19 +22,16 @@ mod layout;
 mod secrets;
 mod tree;
 
-use super::{Excerpt, ExcerptPair, note};
+use super::pair::{Excerpt, ExcerptPair, note};
 use crate::diagnostics::first_of;
 use crate::schema::Input;
 use crate::syntax::{Annotations, have_conflict, point};
-use hunks::{Hunk, LineDiff, plain_lines};
+use hunks::{Hunk, LineDiff, Unread, plain_lines};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, Limits, ParseFailure, Source};
 use json_diff::pulumi_value;
-use layout::Layout;
-use tree::{HunkTrees, Node};
-
-/// Why a hunk cannot be read. It never quotes a line.
-type Unread = &'static str;
+use layout::HunkLayout;
+use tree::{HunkNode, HunkTrees};
 
 /// Returns `None` if the text does not look like a line diff.
 pub fn read(source: &Source, limits: Limits) -> Option<Result<ExcerptPair, ParseFailure>> {
@@ -97,7 +94,7 @@ fn read_hunks(
         return Err(refusal(source, hunk, reason));
     }
 
-    let Layout { roots, scopes, files, hidden_parents } = Layout::new(&diff.files, read);
+    let HunkLayout { roots, scopes, files, hidden_parents } = HunkLayout::new(&diff.files, read);
     let [old, new] = roots.each_ref().map(|root| document_of(root, source, limits));
     let documents = [old?, new?];
 
@@ -115,7 +112,7 @@ fn read_hunks(
     Ok(ExcerptPair { documents, excerpt })
 }
 
-fn document_of(root: &Node, input: &Source, limits: Limits) -> Result<Document, ParseFailure> {
+fn document_of(root: &HunkNode, input: &Source, limits: Limits) -> Result<Document, ParseFailure> {
     let writer = root.to_json();
     let source = Source::converted(writer.json, input.clone(), writer.offsets);
     let warnings = first_of(writer.warnings.into_iter(), "values are affected.");

@@ -45,31 +45,31 @@ impl SecretScope {
 }
 
 pub fn paths(documents: &[Document; 2], scopes: &BTreeMap<Path, SecretScope>) -> Vec<Path> {
-    let mut search = Search { scopes, path: Path::default(), found: Vec::new() };
+    let mut search = HunkSecrets { scopes, path: Path::default(), found: Vec::new() };
     for document in documents {
         let scope = scopes.get(&Path::default()).copied().unwrap_or_default();
-        search.visit(Cursor::root(document), Place { scope, ..Place::default() });
+        search.visit(Cursor::root(document), SecretPlace { scope, ..SecretPlace::default() });
     }
     search.found
 }
 
 /// What the ancestors of a value say about it.
 #[derive(Clone, Copy, Default)]
-struct Place {
+struct SecretPlace {
     scope: SecretScope,
     is_below_hidden_parent: bool,
     /// Whether every string and number here may be secret.
     is_suspect: bool,
 }
 
-struct Search<'s> {
+struct HunkSecrets<'s> {
     scopes: &'s BTreeMap<Path, SecretScope>,
     path: Path,
     found: Vec<Path>,
 }
 
-impl Search<'_> {
-    fn visit(&mut self, value: Cursor, place: Place) {
+impl HunkSecrets<'_> {
+    fn visit(&mut self, value: Cursor, place: SecretPlace) {
         if self.path.0.len() > MAX_DEPTH || is_secret(value, place) {
             return self.found.push(self.path.clone());
         }
@@ -78,7 +78,7 @@ impl Search<'_> {
         for (key, member) in value.members() {
             self.path.0.push(Step::Key(key.clone()));
             let scope = self.scopes.get(&self.path).copied().unwrap_or(place.scope);
-            self.visit(member, Place { scope, ..place }.inside(&key, has_name));
+            self.visit(member, SecretPlace { scope, ..place }.inside(&key, has_name));
             self.path.0.pop();
         }
         for (index, element) in (0..).zip(value.elements()) {
@@ -89,12 +89,12 @@ impl Search<'_> {
     }
 }
 
-impl Place {
+impl SecretPlace {
     /// The place of a member. `has_name` says whether its object shows a `name`.
-    fn inside(self, key: &str, has_name: bool) -> Place {
+    fn inside(self, key: &str, has_name: bool) -> SecretPlace {
         let may_be_data = !self.scope.is_other_kind && (is_secret_data(key) || key == LAST_APPLIED);
         let is_nameless_value = self.is_below_hidden_parent && is_variable_value(key) && !has_name;
-        Place {
+        SecretPlace {
             scope: self.scope,
             is_below_hidden_parent: self.is_below_hidden_parent || is_hidden_parent(key),
             is_suspect: self.is_suspect || may_be_data || is_nameless_value,
@@ -102,7 +102,7 @@ impl Place {
     }
 }
 
-fn is_secret(value: Cursor, place: Place) -> bool {
+fn is_secret(value: Cursor, place: SecretPlace) -> bool {
     if !matches!(value.kind(), NodeKind::String | NodeKind::Number) || value.json() == "\"\"" {
         return false;
     }

@@ -11,8 +11,8 @@
 //! That is `{"…": [{"weight": 10}, {"host": "birch"}], "timeout": 9}`. Both sides get the levels of both, so their hidden parents
 //! always correspond, and only lines that the hunk shows can differ.
 
-use super::Unread;
-use super::hunks::{DiffLine, Hunk, Sign, is_json_member};
+use super::hunks::Unread;
+use super::hunks::{Hunk, HunkLine, Sign, is_json_member};
 use super::items::{Container, Content, Item, Leaf, json_items, yaml_items};
 use crate::syntax::{Annotations, JsonWriter};
 use indexmap::IndexMap;
@@ -33,33 +33,33 @@ const TOO_DEEP: Unread = "it is nested too deeply";
 /// The distance between a dash's item and a member on the same line.
 const MEMBER_OFFSET: usize = 1;
 
-pub enum Node {
+pub enum HunkNode {
     Leaf(Leaf),
     /// With its position in the input, if the hunk shows its start.
-    Map(IndexMap<String, Node>, Option<usize>),
-    List(Vec<Node>, Option<usize>),
+    Map(IndexMap<String, HunkNode>, Option<usize>),
+    List(Vec<HunkNode>, Option<usize>),
 }
 
-impl Node {
-    fn empty(container: Container, offset: Option<usize>) -> Node {
+impl HunkNode {
+    fn empty(container: Container, offset: Option<usize>) -> HunkNode {
         match container {
-            Container::Map => Node::Map(IndexMap::new(), offset),
-            Container::List => Node::List(Vec::new(), offset),
+            Container::Map => HunkNode::Map(IndexMap::new(), offset),
+            Container::List => HunkNode::List(Vec::new(), offset),
         }
     }
 
-    pub fn member(&self, key: &str) -> Option<&Node> {
-        if let Node::Map(members, _) = self { members.get(key) } else { None }
+    pub fn member(&self, key: &str) -> Option<&HunkNode> {
+        if let HunkNode::Map(members, _) = self { members.get(key) } else { None }
     }
 
     pub fn json_of(&self, key: &str) -> Option<&str> {
-        if let Some(Node::Leaf(leaf)) = self.member(key) { Some(&leaf.json) } else { None }
+        if let Some(HunkNode::Leaf(leaf)) = self.member(key) { Some(&leaf.json) } else { None }
     }
 
-    fn add(&mut self, key: Option<String>, child: Node) -> Result<(), Unread> {
+    fn add(&mut self, key: Option<String>, child: HunkNode) -> Result<(), Unread> {
         match (self, key) {
-            (Node::List(elements, _), None) => elements.push(child),
-            (Node::Map(members, _), Some(key)) => {
+            (HunkNode::List(elements, _), None) => elements.push(child),
+            (HunkNode::Map(members, _), Some(key)) => {
                 if members.insert(key, child).is_some() {
                     return Err("it repeats a key");
                 }
@@ -69,8 +69,8 @@ impl Node {
         Ok(())
     }
 
-    fn below_hidden_parent(self) -> Node {
-        Node::Map(IndexMap::from([(HIDDEN_PARENT.to_owned(), self)]), None)
+    fn below_hidden_parent(self) -> HunkNode {
+        HunkNode::Map(IndexMap::from([(HIDDEN_PARENT.to_owned(), self)]), None)
     }
 
     pub fn to_json(&self) -> JsonWriter {
@@ -81,7 +81,7 @@ impl Node {
 
     fn write(&self, out: &mut JsonWriter) {
         match self {
-            Node::Leaf(leaf) => {
+            HunkNode::Leaf(leaf) => {
                 let start = out.json.len();
                 out.mark(leaf.range.start);
                 out.json.push_str(&leaf.json);
@@ -90,7 +90,7 @@ impl Node {
                     out.warn_of_ambiguity(start);
                 }
             }
-            Node::Map(members, offset) => {
+            HunkNode::Map(members, offset) => {
                 offset.inspect(|offset| out.mark(*offset));
                 out.json.push('{');
                 for (key, value) in members {
@@ -101,7 +101,7 @@ impl Node {
                 }
                 out.json.push('}');
             }
-            Node::List(elements, offset) => {
+            HunkNode::List(elements, offset) => {
                 offset.inspect(|offset| out.mark(*offset));
                 out.json.push('[');
                 for element in elements {
@@ -116,14 +116,14 @@ impl Node {
 
 /// The old and the new side of a hunk.
 pub struct HunkTrees {
-    pub sides: [Node; 2],
+    pub sides: [HunkNode; 2],
     /// Whether they are the top level of their document.
     pub is_rooted: bool,
     pub is_json: bool,
 }
 
 /// An indentation whose parent is hidden. Closing brackets alone do not show its container.
-type Level = (usize, Option<Container>);
+type HunkLevel = (usize, Option<Container>);
 
 impl HunkTrees {
     pub fn read(hunk: &Hunk, annotations: Annotations) -> Result<HunkTrees, Unread> {
@@ -142,21 +142,21 @@ impl HunkTrees {
             return if outermost == 0 { json_roots(sides) } else { Ok(unrooted(sides)) };
         }
         let is_manifest =
-            |side: &Node| ["apiVersion", "kind", "metadata"].iter().all(|key| side.member(key).is_some());
+            |side: &HunkNode| ["apiVersion", "kind", "metadata"].iter().all(|key| side.member(key).is_some());
         let is_whole_list = hunk.starts_file && levels == [(1, Some(Container::List))];
         let is_rooted = (hunk.has_header && outermost == 0) || is_whole_list || sides.iter().all(is_manifest);
         Ok(HunkTrees { sides, is_rooted, is_json })
     }
 }
 
-fn unrooted(sides: [Node; 2]) -> HunkTrees {
+fn unrooted(sides: [HunkNode; 2]) -> HunkTrees {
     HunkTrees { sides, is_rooted: false, is_json: true }
 }
 
 /// The items of both sides, and whether they are JSON.
 fn items_of(hunk: &Hunk, annotations: Annotations) -> Result<([Vec<Item>; 2], bool), Unread> {
     let lines = [Sign::Added, Sign::Removed]
-        .map(|other| hunk.lines.iter().filter(|line| line.sign != other).copied().collect::<Vec<DiffLine>>());
+        .map(|other| hunk.lines.iter().filter(|line| line.sign != other).copied().collect::<Vec<HunkLine>>());
     if let [Some(old), Some(new)] = lines.each_ref().map(|lines| json_items(lines)) {
         return Ok(([old, new], true));
     }
@@ -223,7 +223,7 @@ fn settle_last_key(sides: &mut [Vec<Item>; 2]) -> Result<(), Unread> {
 }
 
 /// From the innermost on.
-fn levels_of(sides: &[Vec<Item>; 2]) -> Result<Vec<Level>, Unread> {
+fn levels_of(sides: &[Vec<Item>; 2]) -> Result<Vec<HunkLevel>, Unread> {
     let mut levels: BTreeMap<usize, Option<Container>> = BTreeMap::new();
     for items in sides {
         let mut least = usize::MAX;
@@ -249,16 +249,16 @@ fn levels_of(sides: &[Vec<Item>; 2]) -> Result<Vec<Level>, Unread> {
 
 type Items = Peekable<IntoIter<Item>>;
 
-fn tree_of(items: Vec<Item>, levels: &[Level], is_json: bool) -> Result<Node, Unread> {
+fn tree_of(items: Vec<Item>, levels: &[HunkLevel], is_json: bool) -> Result<HunkNode, Unread> {
     let mut items = items.into_iter().peekable();
-    let mut inner: Option<(usize, Node)> = None;
+    let mut inner: Option<(usize, HunkNode)> = None;
 
     for &(indent, container) in levels {
-        let mut node = Node::empty(container.unwrap_or(Container::Map), None);
+        let mut node = HunkNode::empty(container.unwrap_or(Container::Map), None);
         if let Some((inner_indent, child)) = inner {
             // YAML can return from any depth in one step.
             let is_element =
-                is_json || (inner_indent == indent + MEMBER_OFFSET && matches!(child, Node::Map(..)));
+                is_json || (inner_indent == indent + MEMBER_OFFSET && matches!(child, HunkNode::Map(..)));
             match container {
                 Some(Container::List) if is_element => node.add(None, child)?,
                 Some(Container::List) => node.add(None, child.below_hidden_parent())?,
@@ -276,7 +276,7 @@ fn tree_of(items: Vec<Item>, levels: &[Level], is_json: bool) -> Result<Node, Un
 }
 
 /// Adds the next items at one indentation, with everything inside them.
-fn add_block(parent: &mut Node, items: &mut Items, indent: usize, depth: usize) -> Result<(), Unread> {
+fn add_block(parent: &mut HunkNode, items: &mut Items, indent: usize, depth: usize) -> Result<(), Unread> {
     if depth == 0 {
         return Err(TOO_DEEP);
     }
@@ -286,14 +286,15 @@ fn add_block(parent: &mut Node, items: &mut Items, indent: usize, depth: usize) 
             items.peek().filter(|next| next.indent > indent).map(|next| (next.indent, next.parent()));
         let child = match (item.content, first_child) {
             (Content::Closes, _) => continue,
-            (Content::Value(leaf), _) => Node::Leaf(leaf),
+            (Content::Value(leaf), _) => HunkNode::Leaf(leaf),
             (Content::Opens(container), Some((child_indent, of_child))) => {
-                let mut child = Node::empty(container.or(of_child).ok_or(MIXED_LEVEL)?, Some(item.offset));
+                let mut child =
+                    HunkNode::empty(container.or(of_child).ok_or(MIXED_LEVEL)?, Some(item.offset));
                 add_block(&mut child, items, child_indent, depth - 1)?;
                 child
             }
-            (Content::Opens(Some(container)), None) => Node::empty(container, Some(item.offset)),
-            (Content::Opens(None), None) => Node::Leaf(Leaf {
+            (Content::Opens(Some(container)), None) => HunkNode::empty(container, Some(item.offset)),
+            (Content::Opens(None), None) => HunkNode::Leaf(Leaf {
                 json: "null".to_owned(),
                 range: item.offset..item.offset,
                 is_ambiguous: false,
@@ -305,35 +306,36 @@ fn add_block(parent: &mut Node, items: &mut Items, indent: usize, depth: usize) 
 }
 
 /// In JSON, the one value in column one is the document.
-fn json_roots(sides: [Node; 2]) -> Result<HunkTrees, Unread> {
+fn json_roots(sides: [HunkNode; 2]) -> Result<HunkTrees, Unread> {
     if !sides.iter().all(holds_only_root) {
         return Ok(unrooted(sides));
     }
 
     let [old, new] = sides.map(|side| match side {
-        Node::List(mut elements, _) => elements.pop(),
-        Node::Map(mut members, _) => members.pop().map(|(_, root)| root),
-        Node::Leaf(_) => None,
+        HunkNode::List(mut elements, _) => elements.pop(),
+        HunkNode::Map(mut members, _) => members.pop().map(|(_, root)| root),
+        HunkNode::Leaf(_) => None,
     });
-    let is_scalar = |root: &Node| matches!(root, Node::Leaf(leaf) if !leaf.json.starts_with(['{', '[']));
+    let is_scalar =
+        |root: &HunkNode| matches!(root, HunkNode::Leaf(leaf) if !leaf.json.starts_with(['{', '[']));
     if old.iter().chain(&new).any(is_scalar) {
         return Err(NO_KEYS);
     }
 
     // One side of an added or a deleted file is empty.
-    let sides = [old, new].map(|root| root.unwrap_or_else(|| Node::empty(Container::Map, None)));
+    let sides = [old, new].map(|root| root.unwrap_or_else(|| HunkNode::empty(Container::Map, None)));
     Ok(HunkTrees { sides, is_rooted: true, is_json: true })
 }
 
 /// A list whose start is hidden does not count, because its indexes are unknown.
-fn holds_only_root(top: &Node) -> bool {
+fn holds_only_root(top: &HunkNode) -> bool {
     match top {
-        Node::List(elements, _) => {
-            elements.len() <= 1 && !matches!(elements.first(), Some(Node::List(_, None)))
+        HunkNode::List(elements, _) => {
+            elements.len() <= 1 && !matches!(elements.first(), Some(HunkNode::List(_, None)))
         }
-        Node::Map(members, _) => {
-            members.len() == 1 && matches!(top.member(HIDDEN_PARENT), Some(Node::Map(..)))
+        HunkNode::Map(members, _) => {
+            members.len() == 1 && matches!(top.member(HIDDEN_PARENT), Some(HunkNode::Map(..)))
         }
-        Node::Leaf(_) => false,
+        HunkNode::Leaf(_) => false,
     }
 }

@@ -28,7 +28,8 @@ pub use documents::{PolicyPair, is_policy, policy_pairs};
 use json_diff::sort::Order;
 pub use pattern::is_broad_action;
 use read::{Policy, Statement, Symbols};
-use search::Search;
+use search::RequestSearch;
+use warnings::Gain;
 pub use warnings::Warning;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,20 +48,11 @@ pub struct PolicyComparison {
     pub unread: [String; 2],
 }
 
-/// A statement that may let a new request pass.
-struct Gain<'p> {
-    statement: &'p Statement,
-    is_lost_denial: bool,
-    /// The statements that decide a request as before, if they match it.
-    blockers: Vec<&'p Statement>,
-    found: Truth,
-}
-
 /// An absent policy is compared as an empty one, but is never the same or stricter.
 pub fn compare_policies(old: Option<Cursor>, new: Option<Cursor>) -> PolicyComparison {
     let mut symbols = Symbols::default();
     let [before, after] = [old, new].map(|document| Policy::read(document, &mut symbols));
-    let search = Search::new([&before, &after]);
+    let search = RequestSearch::new([&before, &after]);
 
     let forward = gains(&search, &before, &after);
     let warnings = forward.iter().flat_map(|gain| warnings::of(&search, gain, &before, &after)).collect();
@@ -84,7 +76,7 @@ fn strongest(gains: &[Gain]) -> Truth {
 }
 
 /// Searches each Allow that arrives and each Deny that leaves.
-fn gains<'p>(search: &Search, old: &'p Policy, new: &'p Policy) -> Vec<Gain<'p>> {
+fn gains<'p>(search: &RequestSearch, old: &'p Policy, new: &'p Policy) -> Vec<Gain<'p>> {
     let sure_denials = || new.denials.iter().filter(|denial| !denial.hides_effect);
     let mut gains = Vec::new();
 

@@ -29,7 +29,7 @@ pub fn tests_of<'p>(statements: &[&'p Statement]) -> Vec<&'p [Test]> {
     statements.iter().map(|statement| &statement.tests[..]).collect()
 }
 
-pub struct Search<'p> {
+pub struct RequestSearch<'p> {
     policies: [&'p Policy; 2],
     steps: Cell<usize>,
 }
@@ -38,11 +38,11 @@ pub struct Search<'p> {
 type Example = Option<Pattern>;
 
 /// The blockers that may match the values chosen so far, by index.
-type Remaining = Vec<(usize, Truth)>;
+type RemainingBlockers = Vec<(usize, Truth)>;
 
-impl<'p> Search<'p> {
-    pub fn new(policies: [&'p Policy; 2]) -> Search<'p> {
-        Search { policies, steps: Cell::new(0) }
+impl<'p> RequestSearch<'p> {
+    pub fn new(policies: [&'p Policy; 2]) -> RequestSearch<'p> {
+        RequestSearch { policies, steps: Cell::new(0) }
     }
 
     /// Whether a request passes all tests of all `wanted` statements, and matches none of the `blockers`.
@@ -126,17 +126,17 @@ impl<'p> Search<'p> {
     }
 }
 
-/// One call of [`Search::find`].
+/// One call of [`RequestSearch::find`].
 struct Descent<'d> {
-    search: &'d Search<'d>,
+    search: &'d RequestSearch<'d>,
     wanted: Vec<&'d Test>,
     blockers: &'d [&'d [Test]],
-    known: BTreeMap<(&'d Dimension, Remaining), Truth>,
+    known: BTreeMap<(&'d Dimension, RemainingBlockers), Truth>,
 }
 
 impl<'d> Descent<'d> {
     /// Chooses values for the dimensions after `previous`.
-    fn descend(&mut self, previous: Option<&Dimension>, remaining: Remaining, depth: usize) -> Truth {
+    fn descend(&mut self, previous: Option<&Dimension>, remaining: RemainingBlockers, depth: usize) -> Truth {
         self.search.spend(1 + remaining.len());
         if self.search.is_exhausted() || depth > MAX_DIMENSIONS {
             return Truth::Maybe;
@@ -157,11 +157,11 @@ impl<'d> Descent<'d> {
         found
     }
 
-    fn tests_of(&self, remaining: &Remaining) -> Vec<&'d Test> {
+    fn tests_of(&self, remaining: &RemainingBlockers) -> Vec<&'d Test> {
         remaining.iter().flat_map(|(index, _)| self.blockers[*index]).collect()
     }
 
-    fn best_choice(&mut self, dimension: &Dimension, remaining: &Remaining, depth: usize) -> Truth {
+    fn best_choice(&mut self, dimension: &Dimension, remaining: &RemainingBlockers, depth: usize) -> Truth {
         let is_here = |test: &&Test| test.dimension == *dimension;
         let wanted: Vec<&Test> = self.wanted.iter().copied().filter(is_here).collect();
         let opposing: Vec<&Test> = self.tests_of(remaining).into_iter().filter(is_here).collect();

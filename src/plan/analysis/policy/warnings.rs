@@ -2,11 +2,19 @@
 //!
 //! Each rule narrows the gaining statement to its suspicious part, and searches again. So a `*` that grants nothing new does not warn.
 
-use super::Gain;
 use super::pattern::{Pattern, is_broad_action};
 use super::read::{Dimension, Policy, Statement, Test};
-use super::search::{Search, tests_of};
+use super::search::{RequestSearch, tests_of};
 use crate::model::Truth;
+
+/// A statement that may let a new request pass.
+pub struct Gain<'p> {
+    pub statement: &'p Statement,
+    pub is_lost_denial: bool,
+    /// The statements that decide a request as before, if they match it.
+    pub blockers: Vec<&'p Statement>,
+    pub found: Truth,
+}
 
 #[derive(Debug, PartialEq, Eq)]
 pub struct Warning {
@@ -16,7 +24,7 @@ pub struct Warning {
     pub grants: Vec<String>,
 }
 
-pub(super) fn of(search: &Search, gain: &Gain, old: &Policy, new: &Policy) -> Vec<Warning> {
+pub(super) fn of(search: &RequestSearch, gain: &Gain, old: &Policy, new: &Policy) -> Vec<Warning> {
     if gain.found == Truth::No {
         return Vec::new();
     }
@@ -39,7 +47,7 @@ fn grants_in(test: Test) -> Vec<String> {
 
 /// Judges one statement with a gain. The rules for an Allow return the parts of it that warn.
 struct Judge<'j> {
-    search: &'j Search<'j>,
+    search: &'j RequestSearch<'j>,
     statement: &'j Statement,
     blockers: Vec<&'j [Test]>,
     old: &'j Policy,
