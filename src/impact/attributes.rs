@@ -160,7 +160,7 @@ impl<'p> ResourceSettings<'p> {
         new.is_some() && old != new
     }
 
-    /// What a table row says about a top-level attribute.
+    /// The status of a top-level attribute in a table row's key list.
     pub fn listing(&self, attribute: &str) -> Option<Listing> {
         self.values.as_ref()?.documents.old_side().listing(&|key| is_same_name(key, attribute))
     }

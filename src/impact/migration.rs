@@ -16,7 +16,7 @@ pub fn migration_steps(
     index: ChangeId,
     is_encryption: bool,
 ) -> Option<Vec<&'static str>> {
-    // What an update in place would delete is not migrated.
+    // Data that an in-place update deletes gets no migration steps.
     let stake = assess_action(plan, index, plan.happens(index))?.1?;
     let needs_no_copy = matches!(stake.caveat, Some(StakeCaveat::Edited | StakeCaveat::Reattached));
     if stake.holds_data != HoldsData::Surely || stake.ending == Ending::Kept || needs_no_copy {

@@ -38,7 +38,7 @@ pub struct ListedKeys {
     pub is_open: bool,
 }
 
-/// What a table row says about a top-level key.
+/// The status of a top-level key in a table row's key list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Listing {
     Listed(ChangeKind),

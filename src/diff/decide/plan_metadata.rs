@@ -58,7 +58,7 @@ pub struct PlanMetadata {
     pub has_elided_values: bool,
     /// The input is a line diff that does not show the parents of some keys.
     pub has_hidden_parents: bool,
-    /// What the names of the wrappers that were removed from two documents say about all of their values.
+    /// The secrecy that all values inherit from the names of removed wrappers.
     pub wrapper_kind: NameKind,
 }
 

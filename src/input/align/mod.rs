@@ -39,7 +39,7 @@ pub struct AlignedPair {
     pub old_root: Path,
     /// The location of the new document's attributes in its input.
     pub new_root: Path,
-    /// What the names of the removed wrappers say about the values inside them.
+    /// The secrecy that values inherit from the names of the removed wrappers.
     pub wrapper_kind: NameKind,
     /// Whether a nested object was merged with all keys around it, as opposed to taking their place.
     pub is_merged: bool,

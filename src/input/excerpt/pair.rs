@@ -7,7 +7,7 @@ use json_diff::json::{Document, Origin, Source};
 use json_diff::path::Path;
 use std::ops::Range;
 
-/// What is known about two documents that are only parts of a resource.
+/// Metadata for two partial documents.
 #[derive(Default)]
 pub struct Excerpt {
     pub notes: Vec<(Input, Problem)>,

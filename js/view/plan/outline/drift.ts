@@ -1,5 +1,5 @@
 // Selects the drift that a report lists. Drift that causes a change is shown with that change, and drift that a change overwrites is listed.
-// Of the rest, only security settings are.
+// Other drift is listed only for security settings.
 
 import type { Finding, Tool } from "../../../generated/types.js";
 import { hasAction, isPast, modifiesObject } from "../../../model/actions.js";

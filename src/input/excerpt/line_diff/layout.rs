@@ -15,7 +15,7 @@ type ReadHunk<'h, 't> = (&'h Hunk<'t>, HunkTrees);
 
 pub struct HunkLayout {
     pub roots: [HunkNode; 2],
-    /// What each hunk shows about its secrets, under the paths of its keys.
+    /// The secret scope of each hunk, under the paths of its keys.
     pub scopes: BTreeMap<Path, SecretScope>,
     /// Empty for a single file.
     pub files: Vec<String>,

@@ -19,7 +19,7 @@ const MAX_DEPTH: usize = 200;
 /// Shorter strings are valid Base64 by chance.
 const MIN_BASE64_LENGTH: usize = 4;
 
-/// What a hunk and its file show about the kind of their object.
+/// Evidence of the object's kind, from a hunk and its file.
 #[derive(Clone, Copy, Default)]
 pub struct SecretScope {
     is_secret: bool,
@@ -53,7 +53,7 @@ pub fn paths(documents: &[Document; 2], scopes: &BTreeMap<Path, SecretScope>) ->
     search.found
 }
 
-/// What the ancestors of a value say about it.
+/// The redaction context that a value inherits from its ancestors.
 #[derive(Clone, Copy, Default)]
 struct SecretPlace {
     scope: SecretScope,
