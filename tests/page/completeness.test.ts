@@ -3,9 +3,10 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import type { Plan, Resource } from "whyreplace";
+import type { Comparison, Plan, Resource } from "whyreplace";
 import { compare, init, review } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
+import { compareDiff } from "#package/api/pasted.js";
 import { unchangedValuesOf } from "#package/bridge/source.js";
 import { happensTo, hasAction } from "#package/model/actions.js";
 import { isListed } from "#package/view/plan/outline/outline.js";
@@ -72,6 +73,31 @@ async function expectShown(
   expect(flagged).toBe(all.filter(({ path }) => inPlan.some((forces) => forces.path === path)).length);
 }
 
+/** The keys without a difference are counted, and listed in one place: in the table, or else on request. */
+async function expectOtherKeysShown(report: Comparison) {
+  const computed = await shown.attributes("tbody.computed", "data-path");
+  const unchangedRows = await shown.attributes("tbody.unchanged", "data-key");
+
+  for (const kind of ["unmanaged", "unchanged", "ignored"] as const) {
+    const all = report.keys(kind).keys.map(({ path }) => path);
+    const paths = all.filter((path) => !computed.includes(path));
+    const label = shown.page.locator(`#unlisted-${kind}`);
+    expect(await label.count()).toBe(paths.length > 0 ? 1 : 0);
+    if (paths.length === 0) continue;
+    expect(Number.parseInt(await label.innerText(), 10)).toBe(paths.length);
+
+    if (kind === "unchanged" && unchangedRows.length > 0) {
+      expect(unchangedRows).toEqual(expect.arrayContaining(paths));
+      continue;
+    }
+
+    await label.click();
+    await expect.poll(() => shown.page.locator(".unlisted li").count()).toBe(paths.length);
+    await label.click();
+    await expect.poll(() => shown.page.locator(".unlisted li").count()).toBe(0);
+  }
+}
+
 const withDefaults = (inputs: Partial<Inputs>) => ({ ...NOTHING, ...inputs }) as Given;
 const INPUTS = EXAMPLES.map(({ id, inputs }) => ({ id, ...withDefaults(inputs) }));
 const PAIRS = INPUTS.filter(({ plan, id }) => plan === "" && !["invalid", "cloudformation"].includes(id));
@@ -79,7 +105,8 @@ const PAIRS = INPUTS.filter(({ plan, id }) => plan === "" && !["invalid", "cloud
 describe("a pair", () => {
   test.each(PAIRS.map((example) => [example.id, example] as const))("%s", async (_id, example) => {
     const { old, new: now, type, oldIs, rules } = example;
-    const report = compare(old, now, { ...(type === "" ? {} : { type }), oldIs, rules, facts });
+    const options = { ...(type === "" ? {} : { type }), oldIs, rules, facts };
+    const report = now === "" ? compareDiff(old, options) : compare(old, now, options);
     const told = await shown.after(() => give({ ...NOTHING, old, new: now, type, oldIs, rules }));
     expect(told.verdict.action).toBe(report.verdict.action);
     await expectShown(report);
@@ -92,18 +119,7 @@ describe("a pair", () => {
       expect.arrayContaining(report.findings.map((each) => `${each.path} ${each.class}`)),
     );
     expect(await shown.page.locator("tbody.spelling").count()).toBe(report.counts.spelling);
-    const computed = await shown.attributes("tbody.computed", "data-path");
-    for (const which of ["unmanaged", "unchanged", "ignored"] as const) {
-      const total = report.keys(which).keys.filter(({ path }) => !computed.includes(path)).length;
-      const button = shown.page.locator(`#unlisted-${which}`);
-      expect(await button.count()).toBe(total > 0 ? 1 : 0);
-      if (total === 0) continue;
-      expect(Number.parseInt(await button.innerText(), 10)).toBe(total);
-      await button.click();
-      await expect.poll(() => shown.page.locator(".unlisted li").count()).toBe(total);
-      await button.click();
-      await expect.poll(() => shown.page.locator(".unlisted li").count()).toBe(0);
-    }
+    await expectOtherKeysShown(report);
     report.dispose();
   });
 });
