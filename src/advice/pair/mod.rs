@@ -207,7 +207,7 @@ impl EditedValue<'_, '_> {
             return None;
         }
         if self.parts.iter().all(|part| is_noise(differences, part)) || self.is_blank_computed() {
-            return Some(FixWhen::Recommended);
+            return (!self.may_correct_type(differences)).then_some(FixWhen::Recommended);
         }
         (self.forces() && self.can_revert(differences)).then_some(FixWhen::IfUnintended)
     }
@@ -230,6 +230,14 @@ impl EditedValue<'_, '_> {
     fn may_be_cut(&self) -> bool {
         let old = self.context.old.map(|old| Cursor::at(self.context.documents.old, old));
         old.is_some_and(|old| old.is_container() || old.json().contains("\\n"))
+    }
+
+    /// In a diff of what the user wrote, a new type may be their correction. Only provider facts can rule that out.
+    fn may_correct_type(&self, differences: &PairDifferences) -> bool {
+        let excerpt = differences.reviewed.documents.excerpt.as_deref();
+        let is_own_edit = excerpt.is_some_and(|excerpt| excerpt.has_old_inputs);
+        let lacks_facts = differences.facts.is_none() || self.context.path().has_hidden_parent();
+        is_own_edit && lacks_facts && self.parts.iter().any(|part| part.assessed.cause == Cause::Type)
     }
 
     /// Copying such a key to New can cause the replacement that the fix is to avoid, as with a generated name.

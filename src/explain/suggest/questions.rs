@@ -71,6 +71,15 @@ impl Question {
             // The configuration sets it, as it does all Pulumi inputs.
             return None;
         }
+        let sides = [(context.documents.old, context.old), (context.documents.new, context.new)];
+        if sides
+            .iter()
+            .any(|(document, node)| node.is_some_and(|node| document.is(node, pulumi_value::OMITTED)))
+        {
+            // The paste lacks the value, which says nothing about the property.
+            return None;
+        }
+
         let is_unknown = cause::cause(context, Classification::Unknown, None) == Cause::Unknown;
         let same_if = "this property is computed and its changes are safe to ignore";
         (is_unknown && context.resolved().scope.is_none()).then(|| Question::ignore(same_if))

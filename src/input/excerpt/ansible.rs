@@ -8,6 +8,7 @@
 use super::loose::read_abbreviated;
 use super::omissions::mark_omitted;
 use super::pair::{Excerpt, ExcerptPair, edited_source, note};
+use super::secrets::paths_in_partial;
 use crate::schema::Input;
 use crate::syntax::literal::tokens;
 use json_diff::json::{Limits, Source};
@@ -17,9 +18,10 @@ const DIFF_KEY: &str = "\"diff\"";
 
 pub fn read(source: &Source, limits: Limits) -> Option<ExcerptPair> {
     let text = source.text();
-    let mut objects =
-        text.match_indices(DIFF_KEY).filter_map(|(at, key)| members_after(&text[at + key.len()..]));
-    let (Some(members), None) = (objects.next(), objects.next()) else { return None };
+    let values = text.match_indices(DIFF_KEY).filter_map(|(at, key)| value_after(&text[at + key.len()..]));
+    let mut diffs = values.filter(|value| value.starts_with(['{', '[']) && !value.starts_with("[]"));
+    let (Some(diff), None) = (diffs.next(), diffs.next()) else { return None };
+    let members = diff.strip_prefix('{')?;
 
     let [old, new] = ["before", "after"].map(|name| {
         let side = object_named(name, members, text.len())?;
@@ -28,16 +30,14 @@ pub fn read(source: &Source, limits: Limits) -> Option<ExcerptPair> {
     });
 
     let notes = vec![(Input::Old, note("only `before` and `after` of the `diff` member are compared"))];
-    Some(ExcerptPair {
-        documents: mark_omitted([old?, new?], limits),
-        excerpt: Excerpt { notes, ..Excerpt::default() },
-    })
+    let documents = mark_omitted([old?, new?], limits);
+    let excerpt = Excerpt { notes, secrets: paths_in_partial(&documents), ..Excerpt::default() };
+    Some(ExcerptPair { documents, excerpt })
 }
 
-/// The text inside the object that follows a key.
-fn members_after(after_key: &str) -> Option<&str> {
-    let value = after_key.trim_start().strip_prefix(':')?.trim_start();
-    value.strip_prefix('{')
+/// The rest of the text, from the start of a key's value.
+fn value_after(after_key: &str) -> Option<&str> {
+    Some(after_key.trim_start().strip_prefix(':')?.trim_start())
 }
 
 /// The range of a member's value, if that is an object. `members` extends to the end of a text of this `length`.
@@ -49,7 +49,7 @@ fn object_named(name: &str, mut members: &str, length: usize) -> Option<Range<us
         }
 
         let (key, key_length) = tokens::string(members)?;
-        let value = members[key_length..].trim_start().strip_prefix(':')?.trim_start();
+        let value = value_after(&members[key_length..])?;
         let value_length = value_length(value)?;
         if key == name {
             let start = length - value.len();

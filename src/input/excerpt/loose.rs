@@ -11,6 +11,7 @@
 
 use super::omissions::{has_dots, mark_omitted};
 use super::pair::{Excerpt, ExcerptPair, edited_source, note};
+use super::secrets::paths_in_partial;
 use crate::schema::Input;
 use crate::syntax::cursor::Cursor;
 use crate::syntax::literal::tokens;
@@ -47,18 +48,17 @@ pub fn read_pasted(
 
     let sides = [(Input::Old, old_note), (Input::New, new_note)];
     let notes = sides.into_iter().filter_map(|(input, message)| Some((input, note(message?)))).collect();
-    Ok(ExcerptPair {
-        documents: mark_omitted([old, new], limits),
-        excerpt: Excerpt { notes, ..Excerpt::default() },
-    })
+
+    let documents = mark_omitted([old, new], limits);
+    let is_partial = [old_note, new_note].into_iter().flatten().any(|note| note != ESCAPED);
+    let secrets = if is_partial { paths_in_partial(&documents) } else { Vec::new() };
+    Ok(ExcerptPair { documents, excerpt: Excerpt { notes, secrets, ..Excerpt::default() } })
 }
 
 fn repair(result: ReadResult, limits: Limits) -> Result<Repaired, ParseFailure> {
     let failure = match result {
-        Ok(document) => {
-            let note = has_dots(&document).then_some(ABBREVIATED);
-            return Ok((document, note));
-        }
+        Ok(document) if has_dots(&document) => return Ok((document, Some(ABBREVIATED))),
+        Ok(document) => return Ok(unfold_dots(document, limits)),
         Err(failure) => failure,
     };
 
@@ -70,6 +70,16 @@ fn repair(result: ReadResult, limits: Limits) -> Result<Repaired, ParseFailure> 
     repaired.map(|(document, note)| (document, Some(note))).ok_or(failure)
 }
 
+/// YAML joins a line of `...` to the scalar above it, if the dots are indented further.
+fn unfold_dots(document: Document, limits: Limits) -> Repaired {
+    let Some(input) = document.source().original().map(without_fence) else { return (document, None) };
+    if !is_yaml(input.text()) || yaml_ellipses(input.text()).is_empty() {
+        return (document, None);
+    }
+
+    (read_abbreviated(&input, limits).unwrap_or(document), Some(ABBREVIATED))
+}
+
 fn repair_text(source: &Source, limits: Limits) -> Option<(Document, &'static str)> {
     let text = source.text();
     let content = text.trim_start().trim_start_matches(['{', '[', ' ', '\n', '\r', '\t']);
@@ -79,7 +89,12 @@ fn repair_text(source: &Source, limits: Limits) -> Option<(Document, &'static st
     if let Some(braces) = missing_braces(text) {
         return Some((read_abbreviated(&edited_source(source, &braces), limits)?, WITHOUT_BRACES));
     }
-    Some((read_abbreviated(source, limits)?, ABBREVIATED))
+
+    let edits = ellipsis_edits(text);
+    if edits.is_empty() {
+        return None;
+    }
+    Some((read_object(&edited_source(source, &edits), limits)?, ABBREVIATED))
 }
 
 fn without_fence(source: &Source) -> Source {
@@ -91,9 +106,11 @@ fn without_fence(source: &Source) -> Source {
 
 /// Reads an object or a list in which `...` may stand anywhere.
 pub fn read_abbreviated(source: &Source, limits: Limits) -> Option<Document> {
-    let text = source.text();
-    let edits = if is_yaml(text) { yaml_ellipses(text) } else { missing_commas(text) };
-    read_object(&edited_source(source, &edits), limits)
+    read_object(&edited_source(source, &ellipsis_edits(source.text())), limits)
+}
+
+fn ellipsis_edits(text: &str) -> Vec<TextEdit> {
+    if is_yaml(text) { yaml_ellipses(text) } else { missing_commas(text) }
 }
 
 fn read_object(source: &Source, limits: Limits) -> Option<Document> {
@@ -185,9 +202,11 @@ fn missing_commas(text: &str) -> Vec<TextEdit> {
 }
 
 /// Turns each indented line of `...` into a member or an element, like the line before it at that indentation.
+/// Dots that are indented below a scalar become its sibling.
 fn yaml_ellipses(text: &str) -> Vec<TextEdit> {
     let mut edits = Vec::new();
     let mut block_scalar_indent = None;
+    let mut scalar_indent = None;
     let mut open_lists: Vec<usize> = Vec::new();
 
     for (offset, line) in lines(text).filter(|(_, line)| !line.trim().is_empty()) {
@@ -197,9 +216,10 @@ fn yaml_ellipses(text: &str) -> Vec<TextEdit> {
         }
 
         if indent > 0 && tokens::ellipsis_length(content) == Some(content.len()) {
-            let start = offset + indent;
-            let is_element = open_lists.binary_search(&indent).is_ok();
-            edits.push((start..start, if is_element { "- " } else { "\"...\": " }));
+            let column = indent.min(scalar_indent.unwrap_or(indent));
+            let is_element = open_lists.binary_search(&column).is_ok();
+            let start = offset + line.floor_char_boundary(column);
+            edits.push((start..offset + indent, if is_element { "- " } else { "\"...\": " }));
             continue;
         }
 
@@ -208,17 +228,34 @@ fn yaml_ellipses(text: &str) -> Vec<TextEdit> {
             open_lists.push(indent);
         }
         block_scalar_indent = block_scalar_owner(line);
+        scalar_indent = scalar_owner(line);
     }
     edits
 }
 
+/// If a line has a value of its own, the column of its key or dash.
+fn scalar_owner(line: &str) -> Option<usize> {
+    let code = without_comment(line);
+    let content = code.trim_start_matches([' ', '-']);
+    if content.is_empty() || content.starts_with('#') || content.ends_with(':') {
+        return None;
+    }
+
+    let column = code.len() - content.len();
+    if content.contains(": ") { Some(column) } else { code[..column].rfind('-') }
+}
+
 /// If a line opens a block scalar, the column of its key or dash.
 fn block_scalar_owner(line: &str) -> Option<usize> {
-    let (before, indicator) = line.trim_end().rsplit_once(' ')?;
+    let (before, indicator) = without_comment(line).rsplit_once(' ')?;
     if !indicator.starts_with(['|', '>']) {
         return None;
     }
 
     let key = before.trim_start_matches([' ', '-']);
     if key.is_empty() { before.rfind('-') } else { Some(before.len() - key.len()) }
+}
+
+fn without_comment(line: &str) -> &str {
+    line.split_once(" #").map_or(line, |(code, _)| code).trim_end()
 }

@@ -9,6 +9,7 @@ mod line_diff;
 mod loose;
 mod omissions;
 mod pair;
+mod secrets;
 
 pub use line_diff::outranks_plan_fragment;
 pub use loose::read_pasted;
@@ -29,8 +30,5 @@ pub fn read_diff(bytes: Vec<u8>, limits: Limits) -> Option<Result<ExcerptPair, P
     let source = Source::from(text);
     source.set_origin(origin);
 
-    match line_diff::read(&source, limits) {
-        Some(Ok(pair)) => Some(Ok(pair)),
-        failure => ansible::read(&source, limits).map(Ok).or(failure),
-    }
+    line_diff::read(&source, limits).or_else(|| ansible::read(&source, limits).map(Ok))
 }

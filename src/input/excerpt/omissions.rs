@@ -42,7 +42,7 @@ fn is_abbreviated(container: Cursor) -> bool {
     container.get(ELLIPSIS_KEY).is_some_and(is_omitted) || container.elements().any(is_omitted)
 }
 
-fn is_omitted(value: Cursor) -> bool {
+pub fn is_omitted(value: Cursor) -> bool {
     value.str().is_some_and(|text| text == OMITTED)
 }
 

@@ -1,11 +1,13 @@
 //! Places the hunks of a diff in one pair of documents, without joining any two.
 //!
 //! A hunk at the top level keeps its keys, unless an earlier hunk has one of them. Any other hunk gets a hidden parent of its own.
-//! If several files differ, each is a top-level key.
+//! If several files differ, each is a top-level key. A created or deleted file is absent from one side.
 
-use super::hunks::{DiffFile, Hunk};
-use super::secrets::SecretScope;
+use super::files::DiffFile;
+use super::hunks::Hunk;
 use super::tree::{HunkNode, HunkTrees};
+use crate::input::excerpt::secrets::SecretScope;
+use crate::secret_names::{NameKind, is_secret_data};
 use indexmap::IndexMap;
 use json_diff::path::{HIDDEN_PARENT, Path, Step, hidden_parent};
 use std::collections::BTreeMap;
@@ -14,7 +16,7 @@ type NodeMembers = IndexMap<String, HunkNode>;
 type ReadHunk<'h, 't> = (&'h Hunk<'t>, HunkTrees);
 
 pub struct HunkLayout {
-    pub roots: [HunkNode; 2],
+    pub roots: [Option<HunkNode>; 2],
     /// The secret scope of each hunk, under the paths of its keys.
     pub scopes: BTreeMap<Path, SecretScope>,
     /// Empty for a single file.
@@ -30,7 +32,7 @@ impl HunkLayout {
         }
 
         let mut layout = HunkLayout {
-            roots: [empty_map(), empty_map()],
+            roots: [None, None],
             scopes: BTreeMap::new(),
             files: Vec::new(),
             hidden_parents: Vec::new(),
@@ -39,20 +41,23 @@ impl HunkLayout {
         let mut of_files = [NodeMembers::new(), NodeMembers::new()];
 
         for (index, hunks) in by_file {
+            let file = &files[index];
             if !has_several_files {
-                layout.roots = layout.place(&files[index], hunks, &[]);
+                layout.roots = layout.place(file, hunks, &[]).map(|side| existing(file, side));
                 return layout;
             }
 
-            let name = unused_name(files[index].name, &of_files[0]);
-            let sides = layout.place(&files[index], hunks, &[Step::Key(name.clone())]);
+            let name = unused_name(file.name, &of_files, layout.files.len() + 1);
+            let sides = layout.place(file, hunks, &[Step::Key(name.clone())]);
             for (members, side) in of_files.iter_mut().zip(sides) {
-                members.insert(name.clone(), side);
+                if let Some(side) = existing(file, side) {
+                    members.insert(name.clone(), side);
+                }
             }
             layout.files.push(name);
         }
 
-        layout.roots = of_files.map(|members| HunkNode::Map(members, None));
+        layout.roots = of_files.map(|members| Some(HunkNode::Map(members, None)));
         layout
     }
 
@@ -64,14 +69,14 @@ impl HunkLayout {
                 && trees.is_rooted
                 && trees.sides.iter().all(|side| side.member(HIDDEN_PARENT).is_none())
         };
-        if let Some((_, trees)) = hunks.pop_if(is_whole) {
-            self.scopes.insert(Path(prefix.to_vec()), SecretScope::new(file, &trees));
+        if let Some((hunk, trees)) = hunks.pop_if(is_whole) {
+            self.scopes.insert(Path(prefix.to_vec()), secret_scope(file, hunk, &trees));
             return trees.sides;
         }
 
         let mut placed = [NodeMembers::new(), NodeMembers::new()];
-        for (_, trees) in hunks {
-            let scope = SecretScope::new(file, &trees);
+        for (hunk, trees) in hunks {
+            let scope = secret_scope(file, hunk, &trees);
             let hidden = hidden_parent(self.hidden_parents.len());
             let mut sides = top_level_members(trees, &placed, &hidden);
 
@@ -93,17 +98,26 @@ impl HunkLayout {
     }
 }
 
-fn empty_map() -> HunkNode {
-    HunkNode::Map(NodeMembers::new(), None)
+/// `None` for the side on which a file does not exist.
+fn existing(file: &DiffFile, side: HunkNode) -> Option<HunkNode> {
+    let is_empty = matches!(&side, HunkNode::Map(members, _) if members.is_empty());
+    if file.may_be_absent && is_empty { None } else { Some(side) }
 }
 
-fn unused_name(name: &str, used: &NodeMembers) -> String {
-    let is_usable = !name.is_empty() && !used.contains_key(name);
-    if is_usable {
-        name.to_owned()
-    } else {
-        format!("{name} (file {})", used.len() + 1).trim_start().to_owned()
-    }
+fn secret_scope(file: &DiffFile, hunk: &Hunk, trees: &HunkTrees) -> SecretScope {
+    let top_level = trees.sides.iter().filter(|_| trees.is_rooted).filter_map(|side| side.json_of("kind"));
+    let kinds: Vec<&str> = top_level.map(|json| json.trim_matches('"')).chain(file.kind).collect();
+
+    let section = hunk.section().unwrap_or_default();
+    let is_secret_file = file.shows_secret || file.name.to_ascii_lowercase().contains("secret");
+    let mut scope = SecretScope::new(&kinds, is_secret_file || is_secret_data(section));
+    scope.is_secret |= NameKind::of(section) >= NameKind::Related;
+    scope
+}
+
+fn unused_name(name: &str, used: &[NodeMembers; 2], number: usize) -> String {
+    let is_usable = !name.is_empty() && !used.iter().any(|members| members.contains_key(name));
+    if is_usable { name.to_owned() } else { format!("{name} (file {number})").trim_start().to_owned() }
 }
 
 /// The members that a hunk adds to the top level. `hidden` is the key for its hidden parent.

@@ -10,27 +10,32 @@
 //!
 //! The old side of that diff is `{"…": {"uid": 7}, "spec": {"replicas": 7}}`, where `…` is a parent that the hunk does not show.
 //!
-//! [`hunks`] splits the text. For each side of a hunk, [`items`] parses the lines, and [`tree`] nests them by their indentation,
+//! [`split`] finds the hunks. For each side of a hunk, [`items`] parses the lines, and [`tree`] nests them by their indentation,
 //! because the brackets of a hunk do not balance. [`layout`] gives each hunk its own keys in the documents, and [`secrets`] lists the
 //! values that the omitted lines could make secret.
 //!
-//! Every changed line is either in a document or in a hunk that is reported as unread.
+//! Every changed line is either in a document or in a hunk that is reported as unread. So are the changes that [`strays`] finds.
 
+mod files;
 mod hunks;
 mod items;
 mod layout;
-mod secrets;
+mod split;
+mod strays;
 mod tree;
 
 use super::pair::{Excerpt, ExcerptPair, note};
+use super::secrets;
 use crate::diagnostics::first_of;
 use crate::schema::Input;
 use crate::syntax::{Annotations, have_conflict, point};
-use hunks::{Hunk, LineDiff, Unread, plain_lines};
+use hunks::{Hunk, Unread};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, Limits, ParseFailure, Source};
 use json_diff::pulumi_value;
 use layout::HunkLayout;
+use split::{LineDiff, plain_lines};
+use strays::StrayChange;
 use tree::{HunkNode, HunkTrees};
 
 /// Returns `None` if the text does not look like a line diff.
@@ -79,9 +84,7 @@ fn read_hunks(
     source: &Source,
     limits: Limits,
 ) -> Result<ExcerptPair, ParseFailure> {
-    if let Some(hunk) = diff.hunks.iter().find(|hunk| hunk.moves_manifest()) {
-        return Err(refusal(source, hunk, "it adds or removes a manifest in a file that has several"));
-    }
+    check_is_supported(diff, source)?;
 
     let (mut read, mut unread) = (Vec::new(), Vec::new());
     for hunk in &diff.hunks {
@@ -94,17 +97,28 @@ fn read_hunks(
         return Err(refusal(source, hunk, reason));
     }
 
+    let first_file = read.first().map_or(0, |(hunk, _)| hunk.file);
     let HunkLayout { roots, scopes, files, hidden_parents } = HunkLayout::new(&diff.files, read);
-    let [old, new] = roots.each_ref().map(|root| document_of(root, source, limits));
+    let [old, new] = roots.each_ref().map(|root| document_of(root.as_ref(), source, limits));
     let documents = [old?, new?];
 
     let mut notes = vec![description(diff, !hidden_parents.is_empty())];
-    notes.extend(first_of(unread.iter().map(unread_warning), "hunks were not read."));
+    if roots.iter().any(Option::is_none) {
+        notes.push(note(&format!("the document is `{}`", diff.files[first_file].name)));
+    }
+    if !files.is_empty() && diff.files.iter().any(|file| file.kind.is_some()) {
+        notes.push(note("pass the diff of one resource alone to apply the facts on its kind"));
+    }
+
+    let mut warnings: Vec<Problem> = unread.iter().map(unread_warning).collect();
+    warnings.extend(diff.strays.iter().map(stray_warning));
+    notes.extend(first_of(warnings.into_iter(), "hunks were not read."));
+
     let excerpt = Excerpt {
         notes: notes.into_iter().map(|note| (Input::Old, note)).collect(),
         source: source.clone(),
         has_old_inputs: diff.files.iter().any(|file| file.has_old_inputs),
-        unread_hunks: unread.len(),
+        unread_hunks: unread.len() + diff.strays.len(),
         secrets: secrets::paths(&documents, &scopes),
         files,
         hidden_parents,
@@ -112,7 +126,21 @@ fn read_hunks(
     Ok(ExcerptPair { documents, excerpt })
 }
 
-fn document_of(root: &HunkNode, input: &Source, limits: Limits) -> Result<Document, ParseFailure> {
+fn check_is_supported(diff: &LineDiff, source: &Source) -> Result<(), ParseFailure> {
+    for hunk in &diff.hunks {
+        if hunk.moves_manifest() {
+            return Err(refusal(source, hunk, "it adds or removes a manifest in a file that has several"));
+        }
+        if hunk.is_of_merge() {
+            return Err(refusal(source, hunk, "it compares a merge with several parents"));
+        }
+    }
+    Ok(())
+}
+
+fn document_of(root: Option<&HunkNode>, input: &Source, limits: Limits) -> Result<Document, ParseFailure> {
+    let Some(root) = root else { return pulumi_value::read(b"null".to_vec(), limits) };
+
     let writer = root.to_json();
     let source = Source::converted(writer.json, input.clone(), writer.offsets);
     let warnings = first_of(writer.warnings.into_iter(), "values are affected.");
@@ -136,6 +164,10 @@ fn description(diff: &LineDiff, has_hidden_parents: bool) -> Problem {
 
 fn unread_warning((hunk, reason): &(&Hunk, Unread)) -> Problem {
     Problem::new(Code::HunkUnread, format!("this hunk was not read, because {reason}"), point(hunk.offset()))
+}
+
+fn stray_warning(StrayChange { offset, reason }: &StrayChange) -> Problem {
+    Problem::new(Code::HunkUnread, format!("this change was not read, because {reason}"), point(*offset))
 }
 
 fn refusal(source: &Source, hunk: &Hunk, reason: Unread) -> ParseFailure {

@@ -1,14 +1,14 @@
-//! Lists the values that may be secret because of lines that a diff omits. The usual redaction applies as well.
+//! Lists the values that may be secret because of lines that an excerpt omits. The usual redaction applies as well.
 //!
 //! A plain word below a hidden `credentials` key is not found. Redacting every string there would also hide `"25"` against `25`.
 
-use super::hunks::DiffFile;
-use super::tree::HunkTrees;
+use super::omissions::is_omitted;
 use crate::credentials::{decoded, generated_words};
 use crate::secret_names::{is_secret_data, is_variable_name, is_variable_value};
 use crate::syntax::cursor::Cursor;
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step, is_hidden_parent};
+use json_diff::pulumi_value::OMITTED;
 use std::collections::BTreeMap;
 
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
@@ -19,33 +19,41 @@ const MAX_DEPTH: usize = 200;
 /// Shorter strings are valid Base64 by chance.
 const MIN_BASE64_LENGTH: usize = 4;
 
-/// Evidence of the object's kind, from a hunk and its file.
+/// What an excerpt shows of the object around some values.
 #[derive(Clone, Copy, Default)]
 pub struct SecretScope {
-    is_secret: bool,
+    /// Whether every value below a hidden parent may be secret.
+    pub is_secret: bool,
     /// Whether the object is known to be of a kind other than Secret.
     is_other_kind: bool,
 }
 
 impl SecretScope {
-    pub fn new(file: &DiffFile, trees: &HunkTrees) -> SecretScope {
-        let top_level =
-            trees.sides.iter().filter(|_| trees.is_rooted).filter_map(|side| side.json_of("kind"));
-        let kinds: Vec<&str> = top_level.map(|json| json.trim_matches('"')).chain(file.kind).collect();
-
+    /// `kinds` are the Kubernetes kinds that the excerpt states. They outrank any other sign of a Secret.
+    pub fn new(kinds: &[&str], suggests_secret: bool) -> SecretScope {
         // The items of a list can have any kind.
         let is_other_kind =
             !kinds.is_empty() && kinds.iter().all(|kind| *kind != "Secret" && !kind.ends_with("List"));
-        let is_suggested = file.shows_secret || file.name.to_ascii_lowercase().contains("secret");
         SecretScope {
-            is_secret: kinds.contains(&"Secret") || (is_suggested && !is_other_kind),
+            is_secret: kinds.contains(&"Secret") || (suggests_secret && !is_other_kind),
             is_other_kind,
         }
     }
 }
 
+/// For two documents that may omit members, such as their `kind`.
+pub fn paths_in_partial(documents: &[Document; 2]) -> Vec<Path> {
+    let kinds = documents.each_ref().map(|document| Cursor::root(document).text_of("kind"));
+    let shown: Vec<&str> =
+        kinds.iter().flatten().map(String::as_str).filter(|kind| *kind != OMITTED).collect();
+
+    let mut scopes = BTreeMap::new();
+    scopes.insert(Path::default(), SecretScope::new(&shown, false));
+    paths(documents, &scopes)
+}
+
 pub fn paths(documents: &[Document; 2], scopes: &BTreeMap<Path, SecretScope>) -> Vec<Path> {
-    let mut search = HunkSecrets { scopes, path: Path::default(), found: Vec::new() };
+    let mut search = ExcerptSecrets { scopes, path: Path::default(), found: Vec::new() };
     for document in documents {
         let scope = scopes.get(&Path::default()).copied().unwrap_or_default();
         search.visit(Cursor::root(document), SecretPlace { scope, ..SecretPlace::default() });
@@ -62,13 +70,13 @@ struct SecretPlace {
     is_suspect: bool,
 }
 
-struct HunkSecrets<'s> {
+struct ExcerptSecrets<'s> {
     scopes: &'s BTreeMap<Path, SecretScope>,
     path: Path,
     found: Vec<Path>,
 }
 
-impl HunkSecrets<'_> {
+impl ExcerptSecrets<'_> {
     fn visit(&mut self, value: Cursor, place: SecretPlace) {
         if self.path.0.len() > MAX_DEPTH || is_secret(value, place) {
             return self.found.push(self.path.clone());
@@ -107,7 +115,7 @@ fn is_secret(value: Cursor, place: SecretPlace) -> bool {
         return false;
     }
     if place.is_suspect {
-        return true;
+        return !is_omitted(value);
     }
 
     let looks_secret =
