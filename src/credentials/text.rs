@@ -3,6 +3,7 @@
 //! The language of the text is unknown, so a value ends only where it would end in all of them: at its closing quote, or
 //! else after its line and all lines that may continue it.
 
+use super::commands::CommandScanner;
 use super::generated::{MIN_TOKEN, generated_words};
 use super::urls::url_passwords;
 use super::yaml_block::{QUOTES, describes_secret, redacted_parts};
@@ -34,26 +35,6 @@ const TOKEN_PREFIXES: [&str; 11] = [
     "sk_live_",
     "hvs.",
     "eyJhbGci",
-];
-
-/// Precedes a credential that is piped into a command.
-const PIPED: &str = "echo ";
-
-/// A word on a line, and the text after which the rest of that line holds a credential.
-const COMMANDS: [(&str, &str); 13] = [
-    ("curl", " -u "),
-    ("curl", " --user "),
-    ("login", " -p "),
-    ("mysql", " -p"),
-    ("sshpass", " -p"),
-    ("chpasswd", PIPED),
-    ("IDENTIFIED", " BY "),
-    ("--password-stdin", PIPED),
-    ("redis-cli", " -a "),
-    ("sqlcmd", " -P "),
-    ("rabbitmqctl", " add_user "),
-    ("requirepass", "requirepass "),
-    ("machine", " password "),
 ];
 
 /// A credential, and the kind of the name that gave it away.
@@ -142,6 +123,7 @@ struct TextScanner<'t> {
     /// Only those whose value may be a credential.
     assignments: Vec<Assignment<'t>>,
     tokens: Vec<Range<usize>>,
+    commands: CommandScanner,
     /// The lines that have the name of a credential.
     named_lines: Vec<Range<usize>>,
     /// The indentation and the start of each open item.
@@ -180,7 +162,11 @@ impl<'t> TextScanner<'t> {
         let text = &self.text[line.clone()];
         let bytes = text.as_bytes();
         let mut item = self.enter_line(text, line.start);
-        let mut seen_commands = [false; COMMANDS.len()];
+
+        for (command, value) in self.commands.start_line(text) {
+            let position = WordPosition { line: &line, column: text.len() - text.trim_start().len(), item };
+            self.add(command, NameKind::Related, Separator::Equals, line.start + value, position);
+        }
 
         let mut at = 0;
         while at < bytes.len() {
@@ -205,18 +191,8 @@ impl<'t> TextScanner<'t> {
             }
 
             let position = WordPosition { line: &line, column: at, item };
-            for ((command, marker), seen) in COMMANDS.iter().zip(&mut seen_commands) {
-                if word != *command || *seen {
-                    continue;
-                }
-                *seen = true;
-
-                // An earlier option belongs to another command, as in `sudo -u deploy curl`.
-                let from = if *marker == PIPED { 0 } else { at };
-                if let Some(start) = text[from..].find(marker) {
-                    let value = line.start + from + start + marker.len();
-                    self.add(word, NameKind::Related, Separator::Equals, value, position);
-                }
+            for (command, value) in self.commands.read_word(text, word, at) {
+                self.add(command, NameKind::Related, Separator::Equals, line.start + value, position);
             }
 
             if length <= MAX_NAME {
@@ -682,6 +658,11 @@ mod tests {
         "curl -H \"X-Api-Key:XXXX\"\nkeep",
         "curl -d \"{\\\"password\\\":\\\"XX XX\\\"}\"\nkeep",
         "curl -u admin:XX\nkeep",
+        "curl -sSf \\\n  -H keep \\\n\t-u admin:XX\nkeep",
+        "docker login \\\n  -u keep -p XXXX\nkeep",
+        "OPTIONS=\"-s -u admin:XX\"; curl $OPTIONS\nkeep",
+        "curl keep | sudo -u keep bash\npassword=XXXX",
+        "apk add curl \\\n  && adduser -u 1000 keep\npassword=XXXX",
         "kubeadm join keep --token XXXX \\\n--keep",
         "join --token \\\n  XXXX\nkeep",
         "args:\n- --token\n- XXXX\n- keep",

@@ -14,7 +14,7 @@
 //! 1. The `add` methods collect marked values and likely credentials. `add_spellings` stores each as written, trimmed, and in
 //!    Base64 at all three byte offsets. A `SecretSpelling` records whether it is marked and whether it is encoded.
 //! 2. `parts` decodes the searched text: JSON escapes in up to `LEVELS` levels. Each level is also searched with its percent escapes
-//!    decoded and, separately, without its line breaks. A `DecodedText` maps its offsets back to the original.
+//!    decoded, without its line breaks, and with both. A `DecodedText` maps its offsets back to the original.
 //! 3. At each offset, `beginning` consults the `prefixes` filter, and then finds the longest secret in the sorted `texts`.
 //!
 //! `reason_in` says whether a value contains a copy, and `copies` locates them. A Base64 copy extends over all the Base64 symbols
@@ -344,7 +344,9 @@ impl SecretTexts {
         let levels =
             std::iter::successors(Some(itself), |level| level.decoded(b'\\', json_escape)).take(LEVELS);
         let spelled = |level: DecodedText<'t>| {
-            [level.decoded(b'%', percent_escape), level.decoded(b'\n', line_end), Some(level)]
+            let joined = level.decoded(b'\n', line_end);
+            let joined_url = joined.as_ref().and_then(|joined| joined.decoded(b'%', percent_escape));
+            [level.decoded(b'%', percent_escape), joined_url, joined, Some(level)]
         };
         levels.flat_map(spelled).flatten().flat_map(move |level| {
             let mut at = 0;
@@ -579,6 +581,7 @@ mod tests {
             // In URLs, and in Base64 at each alignment.
             (r#""https://u:correct%22horse@h""#, true),
             (r#""{\"y\":\"https://u:%63orrect%22horse@h\"}""#, true),
+            (r#""https://u:corr\nect%2\n2horse@h""#, true),
             (r#""Y29ycmVjdCJob3JzZQ==""#, true),
             (r#""eGNvcnJlY3QiaG9yc2U=""#, true),
             (r#""eHhjb3JyZWN0ImhvcnNleA==""#, true),

@@ -1,0 +1,94 @@
+//! Finds the credentials among a command's arguments, as in `curl -u deploy:secret`.
+
+/// Precedes a credential that is piped into a command.
+const PIPED: &str = "echo ";
+
+/// A word on a line, and the text after which the rest of that line holds a credential.
+const COMMANDS: [(&str, &str); 13] = [
+    ("curl", " -u "),
+    ("curl", " --user "),
+    ("login", " -p "),
+    ("mysql", " -p"),
+    ("sshpass", " -p"),
+    ("chpasswd", PIPED),
+    ("IDENTIFIED", " BY "),
+    ("--password-stdin", PIPED),
+    ("redis-cli", " -a "),
+    ("sqlcmd", " -P "),
+    ("rabbitmqctl", " add_user "),
+    ("requirepass", "requirepass "),
+    ("machine", " password "),
+];
+
+/// A command, and the column at which its credential starts.
+pub type CommandCredential = (&'static str, usize);
+
+/// Reads a text line by line. Both arrays follow the order of [`COMMANDS`].
+#[derive(Default)]
+pub struct CommandScanner {
+    /// Each command is read once per line, which keeps the search linear.
+    is_seen: [bool; COMMANDS.len()],
+    /// Whether a backslash continues the command's options on the next line.
+    is_continued: [bool; COMMANDS.len()],
+}
+
+impl CommandScanner {
+    /// Returns the credentials that a new line has for the commands above it.
+    pub fn start_line(&mut self, line: &str) -> Vec<CommandCredential> {
+        self.is_seen.fill(false);
+
+        let mut found = Vec::new();
+        for ((command, marker), is_continued) in COMMANDS.into_iter().zip(&mut self.is_continued) {
+            if *is_continued {
+                found.extend(continued_option(line, marker).map(|value| (command, value)));
+                *is_continued = continues(line);
+            }
+        }
+        found
+    }
+
+    /// Returns the credentials of the word at `column`, if it is a command.
+    pub fn read_word(&mut self, line: &str, word: &str, column: usize) -> Vec<CommandCredential> {
+        let mut found = Vec::new();
+        for (index, &(command, marker)) in COMMANDS.iter().enumerate() {
+            if word != command || self.is_seen[index] {
+                continue;
+            }
+            self.is_seen[index] = true;
+
+            let last_use = line.rfind(command).unwrap_or(column);
+            self.is_continued[index] = marker.starts_with(" -") && continues(&line[last_use..]);
+            found.extend(credential_start(line, marker, column).map(|value| (command, value)));
+        }
+        found
+    }
+}
+
+/// An option before the command, or after `sudo`, belongs to another command. A variable may still pass an earlier `user:password` on.
+fn credential_start(line: &str, marker: &str, command_column: usize) -> Option<usize> {
+    let mut starts = line.match_indices(marker).map(|(start, _)| start);
+    let start = starts.find(|start| {
+        let is_own = *start >= command_column && !line[..*start].ends_with(" sudo");
+        marker == PIPED || is_own || starts_with_login(&line[start + marker.len()..])
+    });
+    Some(start? + marker.len())
+}
+
+/// Recognizes `user:password`, but not the `1000:1000` of a user and a group.
+fn starts_with_login(text: &str) -> bool {
+    let word = text.split(' ').next().unwrap_or_default();
+    word.contains(':') && word.contains(char::is_alphabetic)
+}
+
+/// On a line of its own, an option may follow a tab or nothing.
+fn continued_option(line: &str, marker: &str) -> Option<usize> {
+    let arguments = line.split_once("&&").map_or(line, |(arguments, _)| arguments);
+    match arguments.trim_start().strip_prefix(marker.trim_start()) {
+        Some(value) => Some(arguments.len() - value.len()),
+        None => credential_start(arguments, marker, 0),
+    }
+}
+
+fn continues(arguments: &str) -> bool {
+    arguments.trim_end().ends_with('\\') && !arguments.contains("&&")
+}
