@@ -285,14 +285,16 @@ impl<'r> SecurityFinder<'r> {
         }
     }
 
-    /// Compares the IAM policies in an attribute, if that is a security setting. `shown` returns its displayed new values.
+    /// Compares the IAM policies in an attribute, if that is a security setting or is named for them. `shown` returns its displayed new values.
     fn check_policies(
         &mut self,
         attribute: &Path,
         shown: &dyn Fn() -> String,
     ) -> Option<ComparedPolicies<'r>> {
-        self.reviewed.knowledge().security_sensitive(attribute)?;
-        if ATTRIBUTES.is_label(&attribute.first_name()) {
+        let name = attribute.first_name();
+        let may_hold_policy = fold_name(&name).contains("polic")
+            || self.reviewed.knowledge().security_sensitive(attribute).is_some();
+        if !may_hold_policy || ATTRIBUTES.is_label(&name) {
             return None;
         }
 

@@ -13,7 +13,8 @@ const statement = (members: object) => ({
 });
 const tagged = (operator: string, value: unknown) =>
   statement({ Condition: { [operator]: { "aws:ResourceTag/Team": value } } });
-const from = (range: string) => statement({ Condition: { IpAddress: { "aws:SourceIp": range } } });
+const anyOf = (pattern: string) => tagged("ForAnyValue:StringLike", pattern);
+const from = (range: string | string[]) => statement({ Condition: { IpAddress: { "aws:SourceIp": range } } });
 
 function inTerraform(old: object[], now: object[]) {
   const side = (Statement: object[]) => JSON.stringify({ policy: JSON.stringify({ Statement }) });
@@ -45,10 +46,32 @@ describe.each([inTerraform, inTemplates])("%o", (plan) => {
       ["*"],
     ],
     ["a range that opens", [from("10.0.0.0/8")], [from("0.0.0.0/0")], ["0.0.0.0/0"]],
+    ["an open range of another family", [from("10.0.0.0/8")], [from(["10.0.0.0/8", "::/0"])], ["::/0"]],
+    ["one more range", [from("10.0.0.0/16")], [from(["10.0.0.0/16", "10.9.0.0/16"])], []],
+    ["a wider pattern for any value", [anyOf("web-1")], [anyOf("web-*")], ["web-*"]],
+    ["a narrower pattern for any value", [anyOf("web-*")], [anyOf("web-1")], []],
   ])("%s", (_, old, now, grants) => {
     const changes = plan(old, now).resources.flatMap(({ securityChanges }) => securityChanges);
 
     expect(changes.flatMap((change) => change.grants)).toEqual(grants);
     expect(changes.some(({ mayWeaken }) => mayWeaken)).toBe(grants.length > 0);
   });
+
+  test("a negated flag warns, and is no grant", () => {
+    const [resource] = plan([tagged("Bool", "true")], [tagged("Bool", "false")]).resources;
+    expect(resource?.securityChanges).toMatchObject([{ mayWeaken: true, grants: [] }]);
+  });
+});
+
+test.each([
+  ["aws_dynamodb_resource_policy", "policy", true],
+  ["aws_ssoadmin_permission_set_inline_policy", "inline_policy", true],
+  ["awscc_iam_role", "assume_role_policy_document", true],
+  ["local_file", "content", false],
+])("a wider policy in %s.%s warns: %s", (type, attribute, warns) => {
+  const side = (Action: string) =>
+    JSON.stringify({ [attribute]: JSON.stringify({ Statement: [statement({ Action })] }) });
+  const [resource] = review(planOf([updated(`${type}.main`, side("s3:GetObject"), side("*"))])).resources;
+
+  expect(resource?.securityChanges.some(({ mayWeaken }) => mayWeaken)).toBe(warns);
 });

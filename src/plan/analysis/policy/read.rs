@@ -406,6 +406,14 @@ fn lowercase(pattern: &mut Pattern) {
 
 /// The test for a `String…`, `Arn…`, `IpAddress`, `Bool` or `Null` operator, without its key.
 fn evaluated_condition(operator: &str, key: &str, values: &[Pattern]) -> Option<Test> {
+    // One matching value of a list passes, so single values are examples enough. Another operator may match another value of that
+    // list, so each has a dimension of its own.
+    if let Some(single @ ("StringEquals" | "StringLike" | "ArnEquals" | "ArnLike")) =
+        operator.strip_prefix("ForAnyValue:")
+    {
+        return evaluated_condition(single, &format!("{operator} {key}"), values);
+    }
+
     let base = operator.strip_suffix("IfExists").unwrap_or(operator);
     let has = |word: &str| values.iter().any(|value| value.written == word);
     let are_flags = values.iter().all(|value| matches!(value.written.as_str(), "true" | "false"));

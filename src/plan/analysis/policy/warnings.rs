@@ -6,6 +6,7 @@ use super::pattern::{Pattern, is_broad_action};
 use super::read::{Dimension, Policy, Statement, Test};
 use super::search::{RequestSearch, tests_of};
 use crate::model::Truth;
+use crate::plan::analysis::permissions::is_open_range;
 
 /// A statement that may let a new request pass.
 pub struct Gain<'p> {
@@ -42,7 +43,7 @@ pub(super) fn of(search: &RequestSearch, gain: &Gain, old: &Policy, new: &Policy
 
 fn grants_in(test: Test) -> Vec<String> {
     let written = test.patterns.into_iter().map(|pattern| pattern.written);
-    written.filter(|text| !test.is_negated && !text.is_empty()).collect()
+    written.filter(|text| !test.is_negated && !test.is_flag && !text.is_empty()).collect()
 }
 
 /// Judges one statement with a gain. The rules for an Allow return the parts of it that warn.
@@ -192,7 +193,11 @@ impl Judge<'_> {
 
         let covers = |pattern: &Pattern, old: &Pattern| pattern != old && self.search.contains(pattern, old);
         test.narrowed(|pattern| {
+            let is_flipped = test.is_flag && limit.is_flag && !limit.patterns.contains(pattern);
+            let is_open = matches!(test.dimension, Dimension::Address(_)) && is_open_range(&pattern.written);
             pattern.is_anything()
+                || is_flipped
+                || is_open
                 || (limit.key.is_some() && limit.patterns.iter().any(|old| covers(pattern, old)))
         })
     }
