@@ -106,9 +106,24 @@ fn group_has_events(plan: &ReviewedPlan, settings: &ResourceSettings) -> Option<
         return None;
     }
 
-    // A literal name does not show whether its group exists.
-    let is_literal = names.iter().any(|name| name.visible().is_some());
-    if is_literal { has_others.then_some(HoldsData::Perhaps) } else { Some(HoldsData::Surely) }
+    let Some(literal) = names.iter().find_map(Setting::visible) else { return Some(HoldsData::Surely) };
+    if is_of_existing_function(plan, change.stack, literal) {
+        return Some(HoldsData::Surely);
+    }
+
+    // Any other literal name does not show whether its group exists.
+    has_others.then_some(HoldsData::Perhaps)
+}
+
+/// Whether a resource of the stack already names the function that writes to this group.
+fn is_of_existing_function(plan: &ReviewedPlan, stack: usize, group: &str) -> bool {
+    let Some(name) = group.strip_prefix("/aws/lambda/") else { return false };
+
+    with_ids(plan.changes()).filter(|(_, other)| other.stack == stack).any(|(id, other)| {
+        let resource_type = ResourceType::get(other.tool, &other.r#type);
+        let settings = ResourceSettings::new(other, &resource_type, plan.resource_values(id));
+        settings.prior("function_name").iter().any(|old| old.visible() == Some(name))
+    })
 }
 
 /// Recognizes `${Api}` and `${Api.Name}`.

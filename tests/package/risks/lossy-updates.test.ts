@@ -1,7 +1,7 @@
 // Updates that regenerate a secret, expire images or shorten the retention that the CDK sets.
 
 import { describe, expect, test } from "vitest";
-import { review, reviewTemplates } from "whyreplace";
+import { gate, review, reviewTemplates } from "whyreplace";
 import { schemas } from "whyreplace/cloudformation-schemas";
 
 function predicted(Type: string, old: object, now: object) {
@@ -57,6 +57,17 @@ describe("the log retention of the CDK", () => {
     const from = (old: number, now: number) =>
       printed(RETENTION, " └─ [~] RetentionInDays", `     ├─ [-] ${old}`, `     └─ [+] ${now}`);
     expect([from(365, 1), from(1, 365)]).toEqual(["update, yes", "update, no"]);
+  });
+
+  test.each([
+    ["api", "failed"],
+    ["worker", "passed"],
+  ])("a first period for a literal name, beside the existing function %s", (FunctionName, result) => {
+    const Api = { Type: "AWS::Lambda::Function", Properties: { FunctionName } };
+    const Logs = { Type: RETENTION, Properties: days(7) };
+    const report = reviewTemplates({ Resources: { Api } }, { Resources: { Api, Logs } }, { schemas });
+
+    expect(gate(report, { failOn: ["data-loss"] }).result).toBe(result);
   });
 
   test("another log group may replace it", () => {
