@@ -130,6 +130,27 @@ describe.each(Object.entries(ENDINGS))("a preview followed by %s", (_, ending) =
   });
 });
 
+test("an update that turns into a replacement counts once, and stops the gates on both", () => {
+  const step = { type: "aws:sqs/queue:Queue", name: "jobs" };
+  const report = review(preview([{ ...step, op: "update" }]) + update([{ ...step, op: "replace" }]), {
+    facts,
+  });
+
+  const actions = report.resources.map(({ happens }) => happens?.action);
+  expect(actions.filter((action) => action !== "no-op")).toEqual(["replace"]);
+  expect(gate(report, { failOn: ["update"] }).result).toBe("failed");
+  expect(gate(report, { failOn: ["replace"] }).result).toBe("failed");
+});
+
+test("a failure after a whole preview is that of the apply", () => {
+  const steps = randomSteps(1);
+  const report = review(preview(steps) + update(steps, steps[1]), { facts });
+
+  const errors = report.diagnostics.filter(({ severity }) => severity === "error");
+  expect(errors.map(({ code }) => code)).toEqual(["apply-failed"]);
+  expect(gate(report, { failOn: ["delete"] }).result).toBe("undecided");
+});
+
 test("a failed update keeps the replacement that reached its own step, and doubts the one that did not", () => {
   const step = (symbol: string, op: string, name: string) =>
     `${symbol}acme:index:Disk: (${op})\n    [urn=urn:pulumi:prod::shop::acme:index:Disk::${name}]\n  ~ zone: "a" => "b"\n`;

@@ -282,6 +282,9 @@ fn stated(group: &StepGroup) -> Stated {
             if group.is_counted_as("import") {
                 reasons.push("importing".to_owned());
             }
+            if group.is_previewed_as_update() {
+                reasons.push("previewed-update".to_owned());
+            }
             Stated { action: Action::Replace, reasons, order: replace_order(parts.map(|step| step.role())) }
         }
         action => Stated::of(action),

@@ -31,6 +31,13 @@ impl<'r, 't> StepGroup<'r, 't> {
         self.0.iter().copied().max_by_key(rank).unwrap_or(self.0[0])
     }
 
+    /// Whether the preview of a `pulumi up` shows only an update in place.
+    pub fn is_previewed_as_update(&self) -> bool {
+        let previewed = || self.0.iter().filter(|step| !step.is_applied);
+        previewed().any(|step| step.op == "update")
+            && previewed().all(|step| step.action() != Some(Action::Replace))
+    }
+
     /// Whether the totals count this resource under `op`.
     pub fn is_counted_as(&self, op: &str) -> bool {
         self.0.iter().any(|step| step.op == op || (op == "replace" && step.role() == StepRole::New))

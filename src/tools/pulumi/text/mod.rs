@@ -103,7 +103,7 @@ pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
         while let Some(run) = remaining.next() {
             // A command that fails before its banner prints only the error.
             if run.is_empty() {
-                report_failure(plan, run);
+                report_failure(plan, run, Code::PlanIncomplete);
                 continue;
             }
 
@@ -150,22 +150,22 @@ fn read_run<'t>(
     let first_change = plan.changes.len();
     let mut damage = changes::push_changes(plan, run, &groups, stack);
 
-    for half in halves {
+    for (half, failure) in halves.into_iter().zip([Code::PlanIncomplete, Code::ApplyFailed]) {
         let unchecked = half.unchecked.mark(&mut plan.changes[first_change..]);
         plan.problems.extend(unchecked);
         if half.partial_warning.is_some() {
             plan.report(Code::PreviewPartial, PARTIAL_PREVIEW, half.partial_warning);
         }
-        if report_defect(plan, half, half.first_damage.or(damage.take())) {
+        if report_defect(plan, half, failure, half.first_damage.or(damage.take())) {
             plan.stacks[stack].complete = false;
         }
     }
 }
 
-/// Reports why changes may be missing from a run. Returns whether they may.
-fn report_defect(plan: &mut TextPlan, run: &TextRun, damage: Option<Span>) -> bool {
+/// Reports why changes may be missing from a run. Returns whether they may. `failure` is the code for an error of Pulumi.
+fn report_defect(plan: &mut TextPlan, run: &TextRun, failure: Code, damage: Option<Span>) -> bool {
     if run.has_failed() {
-        report_failure(plan, run);
+        report_failure(plan, run, failure);
     } else if let Some(reason) = incompleteness(run, &group_steps(run)) {
         plan.incomplete(format!("{reason}, so changes may be missing"), None);
     } else if damage.is_some() {
@@ -177,9 +177,9 @@ fn report_defect(plan: &mut TextPlan, run: &TextRun, damage: Option<Span>) -> bo
 }
 
 /// Error messages can contain secrets, so only the position is reported.
-fn report_failure(plan: &mut TextPlan, run: &TextRun) {
+fn report_failure(plan: &mut TextPlan, run: &TextRun, code: Code) {
     let message = format!("Pulumi reported an error{}, so changes may be missing", run.failed.clause());
-    plan.report(Code::PlanIncomplete, message, run.first_error);
+    plan.report(code, message, run.first_error);
     plan.problems.extend(protection_problem(&run.protected, run.first_error));
 }
 
