@@ -48,7 +48,7 @@ const OPTIMISE = [
   "--low-memory-unused",
 ];
 
-/** Applies the order of function-order.mjs, which saves about 35 KB of gzip. */
+/** Applies the order of function-order.mjs, which saves about 100 KB of gzip. */
 const REORDER = ["--reorder-functions-by-name", "--strip-target-features"];
 
 await runAsScript(import.meta.url, ([what = "all"]) => {

@@ -14,7 +14,7 @@ use json_diff::diff::{DiffSite, PathId, PathPart};
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::kinds::ChangeKind;
 use json_diff::path::{Path, Step};
-use json_diff::sort::Order;
+use json_diff::sort::{Gather, Order};
 use std::collections::{BTreeMap, BTreeSet};
 
 const ENGINE_KEYS: [&str; 3] = ["__defaults", "__internal", "__provider"];
@@ -106,7 +106,7 @@ impl<'r> PairDifferences<'r> {
 
         let [in_old, mut mistyped] = [&reviewed.documents.old, &reviewed.documents.new]
             .map(|document| facts.map(|facts| facts.mistyped(document)).unwrap_or_default());
-        let mistyped_in_old: BTreeSet<Path> = in_old.into_iter().map(|value| value.path).collect();
+        let mistyped_in_old: BTreeSet<Path> = in_old.into_iter().map(|value| value.path).gather();
         // kubectl reads `0400` as a number and `no` as a Boolean, although they are strings here.
         let is_ambiguous = syntax::is_ambiguous(&reviewed.documents.new);
         mistyped.retain(|value| {
@@ -136,7 +136,7 @@ impl<'r> PairDifferences<'r> {
 
     /// Lets the differences at these paths force replacement, unless the user has classified them.
     pub fn assume_forcing(&mut self, paths: &[Path]) {
-        let listed: BTreeSet<&[Step]> = paths.iter().map(|path| &path.0[..]).collect();
+        let listed: BTreeSet<&[Step]> = paths.iter().map(|path| &path.0[..]).gather();
         for each in self.all.iter_mut().filter(|each| !each.forces_as_written && !each.has_users_cost()) {
             let steps = &each.assessed.path.0[..];
             let is_inside = (1..steps.len()).any(|length| listed.contains(&steps[..length]));
@@ -150,7 +150,7 @@ impl<'r> PairDifferences<'r> {
     }
 
     pub fn open_paths(&self) -> BTreeSet<&Path> {
-        self.all.iter().filter(|each| each.is_open).map(|each| &each.assessed.path).collect()
+        self.all.iter().filter(|each| each.is_open).map(|each| &each.assessed.path).gather()
     }
 
     /// The differences that remain if the service sets the open keys.

@@ -9,6 +9,7 @@ use crate::schema::{Action, ChangeKind, Classification, Conclusion, Coverage, Fi
 use indexmap::IndexMap;
 use json_diff::diagnostic::Code;
 use json_diff::path::Path;
+use json_diff::sort::Gather;
 use std::collections::BTreeSet;
 
 const MAX_CANDIDATES: usize = 3;
@@ -127,7 +128,7 @@ fn with_open_keys(pair: &ReviewedPair, name: &str) -> ReviewedPair {
 
     let reviewed = typed.resource();
     let changes = reviewed.decision().contexts(SiteDecision::has_effect);
-    let changed: BTreeSet<Path> = changes.map(|(_, context)| context.path().with_any_element()).collect();
+    let changed: BTreeSet<Path> = changes.map(|(_, context)| context.path().with_any_element()).gather();
     let patterns = paths.iter().map(Path::with_any_element);
     let harmless = patterns.filter(|pattern| !changed.contains(pattern)).collect();
 

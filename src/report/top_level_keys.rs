@@ -9,6 +9,7 @@ use indexmap::IndexSet;
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
+use json_diff::sort::Gather;
 use serde::Serialize;
 use std::collections::BTreeSet;
 
@@ -126,8 +127,8 @@ fn names_at(reviewed: &ReviewedResource, path: &Path) -> [IndexSet<String>; 2] {
 fn keys_in(reviewed: &ReviewedResource, parent: &Path, differing: &[Path]) -> Vec<TopLevelKey> {
     let depth = parent.0.len();
     let start = |path: &Path| Path(path.0.iter().take(depth + 1).cloned().collect());
-    let changed: BTreeSet<Path> = differing.iter().map(start).collect();
-    let changed_members: BTreeSet<Path> = differing.iter().map(|path| member_of(path, depth)).collect();
+    let changed: BTreeSet<Path> = differing.iter().map(start).gather();
+    let changed_members: BTreeSet<Path> = differing.iter().map(|path| member_of(path, depth)).gather();
 
     let [old, new] = names_at(reviewed, parent);
     let describe = |name: &String| {

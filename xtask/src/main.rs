@@ -25,9 +25,13 @@ fn main() -> ExitCode {
     }
 }
 
-/// Zopfli writes ordinary gzip, but searches longer than zlib. Further iterations gain almost nothing.
+/// Zopfli writes ordinary gzip, but searches longer than zlib. Further iterations or blocks gain almost nothing.
 fn gzip(file: &str, out: &str) -> io::Result<()> {
-    let options = zopfli::Options { iteration_count: NonZeroU64::MIN, ..zopfli::Options::default() };
+    let options = zopfli::Options {
+        iteration_count: NonZeroU64::MIN,
+        maximum_block_splits: 60,
+        ..zopfli::Options::default()
+    };
     let mut compressed = Vec::new();
     zopfli::compress(options, zopfli::Format::Gzip, fs::read(file)?.as_slice(), &mut compressed)?;
     fs::write(out, compressed)

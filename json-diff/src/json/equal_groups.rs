@@ -3,6 +3,7 @@
 //! The strings are sorted by hash instead of put into a table: a table of a million keys misses the cache at
 //! every probe.
 
+use crate::sort::Order;
 use std::borrow::Cow;
 
 /// Byte strings: keys, or whole values in canonical form.
@@ -43,7 +44,7 @@ pub fn equal_groups(old: &Texts, new: &Texts, visit: &mut dyn FnMut(&[u32], &[u3
 
         if run.iter().skip(1).any(|entry| text(entry) != text(&run[0])) {
             // A hash collision.
-            run.sort_by(|a, b| text(a).cmp(text(b)));
+            run.order_by(|a, b| text(a).cmp(text(b)));
         }
         for group in run.chunk_by(|a, b| text(a) == text(b)) {
             olds.clear();

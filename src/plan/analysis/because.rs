@@ -234,7 +234,7 @@ impl ReviewedPlan {
         let followed = is_followed.then(|| self.roots[index]);
         let roots = attributes.iter().flat_map(|attribute| self.changing_roots(index, attribute));
         let roots = roots.chain(followed).chain(provider);
-        roots.filter(|root| *root != index).collect()
+        roots.filter(|root| *root != index).gather()
     }
 
     /// A root that is created or only read has nothing to fix, so the difference is the resource's own. A renamed root

@@ -130,7 +130,7 @@ fn drop_derived_copies(differences: &mut Vec<AssessedDifference>) {
         // If the kinds differ, the tag only moved to or from the provider's default tags, so keep the derived change.
         Some(if *kinds.get(&own)? == derived.kind { derived.path.clone() } else { own })
     });
-    let copies: BTreeSet<Path> = copies.collect();
+    let copies: BTreeSet<Path> = copies.gather();
     differences.retain(|difference| !copies.contains(&difference.path));
 }
 

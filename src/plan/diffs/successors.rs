@@ -13,6 +13,7 @@ use crate::schema::{
     Action, AttributeOrigin, AttributeValue, ChangeKind, CounterpartRelation, DiffRow, PlanCauseKind, Stated,
 };
 use json_diff::path::{Path, PathSyntax};
+use json_diff::sort::Gather;
 use std::collections::BTreeMap;
 
 impl ReviewedPlan {
@@ -110,7 +111,7 @@ impl ReviewedPlan {
 /// The old values with the masks of both resources, and the origins that they have in the deletion.
 fn with_origins(mut values: Vec<AttributeValue>, of_deletion: &[AttributeValue]) -> Vec<AttributeValue> {
     let origins: BTreeMap<&str, AttributeOrigin> =
-        of_deletion.iter().map(|each| (&*each.path, each.origin)).collect();
+        of_deletion.iter().map(|each| (&*each.path, each.origin)).gather();
     for each in &mut values {
         each.origin = origins.get(&*each.path).copied().unwrap_or(each.origin);
     }

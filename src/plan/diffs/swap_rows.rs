@@ -3,6 +3,7 @@
 use crate::schema::{AttributeOrigin, AttributeValue, DiffRow, ValueType};
 use json_diff::path::{Path, PathSyntax};
 use json_diff::path_set::PatternSet;
+use json_diff::sort::Gather;
 use std::collections::BTreeMap;
 
 /// `rows` are the differences between the `old` and the `new` values.
@@ -15,7 +16,7 @@ pub fn complete_swap(
         .iter()
         .filter(|each| each.origin == AttributeOrigin::Set)
         .map(|each| (&*each.path, each))
-        .collect();
+        .gather();
 
     // An old value stays visible even if the new one is unknown. An ID may only repeat the name.
     let repeats_name = |each: &AttributeValue| {

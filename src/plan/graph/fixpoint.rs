@@ -14,6 +14,7 @@ use crate::providers::facts::{TypeFacts, kubernetes};
 use crate::report::ReviewedResource;
 use crate::schema::{Options, Resource};
 use json_diff::diagnostic::Problem;
+use json_diff::sort::Gather;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -148,6 +149,6 @@ impl PlanInputs {
         let open = changes.filter(|(index, change)| {
             has_open_unknowns(change) && !resources[*index].has_known_change && others_change(*index)
         });
-        open.map(|(index, _)| index).collect()
+        open.map(|(index, _)| index).gather()
     }
 }

@@ -3,6 +3,7 @@
 use crate::providers::quirks::{fold_name, has_folded_prefix, is_plural_of};
 use crate::schema::{FactLookup, PairTool};
 use json_diff::path::Path;
+use json_diff::sort::Gather;
 use serde_json::{Map, Value};
 use std::rc::Rc;
 
@@ -353,7 +354,7 @@ fn node_at<'n>(nodes: &'n mut Map<String, Value>, path: &str) -> Option<&'n mut 
     let (name, rest) = path.split_once('.').unzip();
     let node = nodes.entry(name.unwrap_or(path)).or_insert_with(|| "".into());
     if node.is_string() {
-        *node = Value::Object(Map::from_iter([("is".to_owned(), node.take())]));
+        *node = Value::Object(std::iter::once(("is".to_owned(), node.take())).gather());
     }
     let node = node.as_object_mut()?;
     let Some(rest) = rest else { return Some(node) };

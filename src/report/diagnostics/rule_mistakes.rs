@@ -118,7 +118,8 @@ fn reference_mistake(rule: &Rule, key: &str, document: &Document, node: NodeId) 
 /// The path of a difference, and those inside its values: a block that is added or removed is one difference.
 fn changed_paths(context: &SiteContext, max_depth: usize) -> BTreeSet<Path> {
     let sides = [(context.documents.old, context.old), (context.documents.new, context.new)];
-    let mut paths = BTreeSet::from([context.path()]);
+    let mut paths = BTreeSet::new();
+    paths.insert(context.path());
     for (document, node) in sides {
         let mut pending: Vec<_> = node.map(|node| (node, context.path())).into_iter().collect();
         while let Some((node, path)) = pending.pop() {

@@ -14,6 +14,7 @@ use json_diff::diff::DiffSite;
 use json_diff::json::Document;
 use json_diff::path::Path;
 use json_diff::path_set::{PatternSet, Patterns};
+use json_diff::sort::Gather;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -192,7 +193,7 @@ impl ExplainedDecision {
 
         let settled = sites().filter(|(_, by)| by.is_some());
         let settled: BTreeSet<Path> =
-            settled.map(|((_, site), _)| self.decision.context(site).path()).collect();
+            settled.map(|((_, site), _)| self.decision.context(site).path()).gather();
         let rules = Rc::new(self.decision.differences.rules().behind(rules));
         let reevaluated = ResourceDecision::new(
             documents,

@@ -5,6 +5,7 @@ use super::value::{Expr, split_reference};
 use crate::providers::routine::RoutineType;
 use crate::schema::Action;
 use crate::tools::common::versions::{VersionCandidate, pair_versions};
+use json_diff::sort::Gather;
 use std::collections::BTreeMap;
 
 /// Whether other stacks may use a revision. `outputs` are the stack's old and new outputs, if the input has them all.
@@ -36,7 +37,7 @@ pub fn successors<'t>(all: &[&'t Transition]) -> BTreeMap<&'t str, &'t str> {
     versions
         .filter(|[old, new]| is_same_series(old, new, all))
         .map(|[old, new]| (&*old.id, &*new.id))
-        .collect()
+        .gather()
 }
 
 /// Whether two versions belong to one object, which the update keeps.

@@ -7,6 +7,7 @@ use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
 use crate::tools::common::versions::{VersionCandidate, pair_versions};
 use json_diff::json::Document;
+use json_diff::sort::Gather;
 use std::collections::BTreeMap;
 
 /// Links each deleted version to its successor, among the changes from index `first` on.
@@ -47,7 +48,7 @@ fn is_same_series(builder: &mut PlanBuilder, old: usize, new: usize) -> Option<b
         let series = side.members().filter(|(name, _)| routine.names_series(name));
         series
             .map(|(name, value)| (name, value.text().filter(|_| !value.is_special())))
-            .collect::<BTreeMap<_, _>>()
+            .gather::<BTreeMap<_, _>>()
     });
     let is_known = !before.is_empty() && before.values().all(Option::is_some);
     Some(is_known && before == after && !sides.iter().any(has_stage))

@@ -89,7 +89,7 @@ fn vanished_objects(steps: &[PreviewStep], digest: Cursor) -> BTreeSet<usize> {
     }
 
     let is_gone = |index: &usize| steps[*index].op == "delete";
-    (0..steps.len()).filter(is_gone).collect()
+    (0..steps.len()).filter(is_gone).gather()
 }
 
 /// Another command has a second step for the stack itself, unless it fails first or destroys only some resources.

@@ -8,6 +8,7 @@ use crate::tools::pulumi::engine::{is_replace, language};
 use json_diff::json::Document;
 use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::pulumi_value::MASK;
+use json_diff::sort::Gather;
 use std::collections::BTreeSet;
 
 /// Non-property replacement reasons and their report names. A property of the same name takes precedence.
@@ -87,7 +88,7 @@ impl DiffReasons {
         let named = self.replaces.iter().filter(|name| self.other_reason(name, inputs).is_none());
         let named = named.map(|name| inputs.path(name));
         let replacing = self.detail.iter().filter(|entry| is_replace(entry.kind));
-        let paths: BTreeSet<Path> = named.chain(replacing.map(|entry| path(&entry.path))).collect();
+        let paths: BTreeSet<Path> = named.chain(replacing.map(|entry| path(&entry.path))).gather();
         paths.into_iter().collect()
     }
 
@@ -169,7 +170,7 @@ impl DiffReasons {
 
         let detailed: BTreeSet<String> = entries.iter().map(|entry| entry.path.first_name()).collect();
         let named: BTreeSet<Path> =
-            self.replaces.iter().chain(&self.diffs).map(|name| inputs.path(name)).collect();
+            self.replaces.iter().chain(&self.diffs).map(|name| inputs.path(name)).gather();
         for path in named {
             let name = path.first_name();
             if inputs.has(&name) && !detailed.contains(&name) {

@@ -9,6 +9,7 @@ use json_diff::diagnostic::Span;
 use json_diff::diff::{DocumentRefs, pair_by_content};
 use json_diff::json::{self, NodeKind};
 use json_diff::path::{Path, Step};
+use json_diff::sort::Gather;
 use std::collections::BTreeSet;
 
 /// Each mark searches its list, so more marks or elements than this get wildcards.
@@ -26,7 +27,7 @@ impl SensitiveMarks {
         let [old, new] =
             ["before_sensitive", "after_sensitive"].map(|name| marked_paths(builder, change.span_of(name)));
         let [old_wide, new_wide] =
-            [&old, &new].map(|side| side.iter().map(Path::with_wildcards).collect::<BTreeSet<_>>());
+            [&old, &new].map(|side| side.iter().map(Path::with_wildcards).gather::<BTreeSet<_>>());
         let differ = old_wide != new_wide;
 
         let has_index =
@@ -43,7 +44,7 @@ impl SensitiveMarks {
         let (before, after) = (Cursor::root(before), Cursor::root(after));
         let old_paths = old.iter().flat_map(|path| follow(path, before, after));
         let paths: BTreeSet<Path> =
-            old_paths.chain(new.iter().flat_map(|path| follow(path, after, before))).collect();
+            old_paths.chain(new.iter().flat_map(|path| follow(path, after, before))).gather();
         SensitiveMarks { paths: paths.into_iter().collect(), differ }
     }
 }
