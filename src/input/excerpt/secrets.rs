@@ -19,7 +19,7 @@ const MAX_DEPTH: usize = 200;
 /// Shorter strings are valid Base64 by chance.
 const MIN_BASE64_LENGTH: usize = 4;
 
-/// What an excerpt shows of the object around some values.
+/// The redaction scope of a hunk or a partial document.
 #[derive(Clone, Copy, Default)]
 pub struct SecretScope {
     /// Whether every value below a hidden parent may be secret.
