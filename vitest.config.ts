@@ -7,7 +7,7 @@ import { defineConfig } from "vitest/config";
 import "./tests/support/corpus.js";
 
 /** Long enough that tests do not time out on two slow, contended cores. */
-const TIMEOUT_MS = 180_000;
+const TIMEOUT_MS = 60_000;
 /** Shorter, so that a failure reports what it was polling for. */
 const POLL_TIMEOUT_MS = 30_000;
 

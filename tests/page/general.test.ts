@@ -766,4 +766,4 @@ test("no accessibility violations in any state", async () => {
   await page.locator("#how").click();
   await check("how to check");
   expect(found).toEqual({});
-});
+}, 180_000);

@@ -1,7 +1,7 @@
 // The inspector on plans with many rows.
 /** @module-tag browser */
 
-import { expect, test } from "vitest";
+import { beforeEach, describe, expect, test } from "vitest";
 import { sharedInspector } from "../support/browser/inspector.js";
 import { onDisk } from "../support/browser/page.js";
 import { ROWS, terraformPlan } from "../support/browser/plan.js";
@@ -15,25 +15,32 @@ test("a long plan has every row", async () => {
   expect(await rowCount()).toBe(ROWS.length + 300);
 });
 
-test("after 3,000 rows, routine changes load by search or on request", async () => {
+describe("after 3,000 rows, routine changes", () => {
   const search = page.locator("#search");
-  const file = onDisk("plan.json", terraformPlan(3_200));
-  await page.locator("#new-file").setInputFiles(file);
-  await page.locator("#list[aria-busy=false]").waitFor();
-  // The output is not routine.
-  expect(await rowCount()).toBe(3_001);
 
-  await search.fill("n3099");
-  await expect.poll(inspector.addresses).toEqual(["store_item.n3099"]);
+  beforeEach(async () => {
+    await page.locator("#new-file").setInputFiles(onDisk("plan.json", terraformPlan(3_200)));
+    await page.locator("#list[aria-busy=false]").waitFor();
+  });
 
-  await search.fill("n31");
-  await expect.poll(inspector.addresses).toHaveLength(100);
-  await page.locator("[data-kind=section] .unloaded button").click();
-  await expect.poll(inspector.addresses).toHaveLength(111);
+  test("load by search", async () => {
+    // The output is not routine.
+    expect(await rowCount()).toBe(3_001);
 
-  const loaded = await rowCount();
-  await search.fill("store_topic.events");
-  await inspector.compareAs("partitions", "integer", await inspector.open("store_topic.events"));
-  await expect.poll(inspector.equivalentAddresses).toContain("store_topic.events");
-  expect(await rowCount()).toBe(loaded);
+    await search.fill("n3099");
+    await expect.poll(inspector.addresses).toEqual(["store_item.n3099"]);
+  });
+
+  test("load on request, and stay after a rule edit", async () => {
+    await search.fill("n31");
+    await expect.poll(inspector.addresses).toHaveLength(100);
+    await page.locator("[data-kind=section] .unloaded button").click();
+    await expect.poll(inspector.addresses).toHaveLength(111);
+
+    const loaded = await rowCount();
+    await search.fill("store_topic.events");
+    await inspector.compareAs("partitions", "integer", await inspector.open("store_topic.events"));
+    await expect.poll(inspector.equivalentAddresses).toContain("store_topic.events");
+    expect(await rowCount()).toBe(loaded);
+  });
 });
