@@ -97,8 +97,8 @@ export function help(): string {
   return `${USAGE}
 
 PLAN is a plan as text, JSON or binary, or a line diff of JSON or YAML.
-OLD (deployed) and NEW (desired) are two JSON or YAML documents, templates,
-states or plans.
+OLD (deployed) and NEW (desired) are two JSON or YAML documents, files of
+Kubernetes manifests, templates, states or plans.
 
 With no file, or with -, reads standard input. A directory, or three or more
 files, implies --stacks.
@@ -111,6 +111,10 @@ Examples:
   whyreplace plan.json --emit moves >> moved.tf
   whyreplace plans/ --markdown --title Production
   whyreplace plan.json --fail-on stateful
+
+To mark a key as immutable without a rule file, pipe the rule. All other keys
+then count as mutable:
+  echo '{"*": {"port": "immutable"}}' | whyreplace old.json new.json --rules -
 
 Input:
 ${optionRows(INPUT_OPTIONS)}

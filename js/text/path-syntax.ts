@@ -27,6 +27,8 @@ export const QUOTED_KEY = /* @__PURE__ */ new RegExp(`^${STRING}$`, "s");
 export const isElementSegment = (segment: string): boolean =>
   segment.startsWith("[") && !QUOTED_KEY.test(segment.slice(1, -1));
 
+export const endsInElement = (path: string): boolean => isElementSegment(segmentsOf(path).at(-1) ?? "");
+
 /** Selects every element where a path selects one: `listeners[*].port`. */
 export const withWildcards = (path: string): string =>
   segmentsOf(path)

@@ -1,34 +1,14 @@
 // Formats the effect that the core gives each row of two documents.
 
-import type { DiffRow, PredictedVerdict, RowEffect } from "../../generated/types.js";
+import type { DiffRow, RowEffect } from "../../generated/types.js";
 import type { Difference } from "../../model/differences.js";
 import type { ComparedResource } from "../../model/report.js";
 import type { AttributeView } from "../types.js";
-
-/** Most severe first. */
-export const EFFECTS = ["replace", "undecided", "update", "no-op", "ignored"] as const;
-
-export interface KeyEffect {
-  kind: (typeof EFFECTS)[number];
-  text: string;
-  /** For example "converted". */
-  note?: string;
-}
+import { EFFECTS, type KeyEffect, termsOf } from "./verdicts.js";
 
 export const NOT_COMPARED: KeyEffect = { kind: "ignored", text: "Not compared" };
 
 const UNKNOWN: KeyEffect = { kind: "undecided", text: "Unknown" };
-
-const DEFINITE: Partial<Record<PredictedVerdict, KeyEffect>> = {
-  rejected: { kind: "replace", text: "Rejected" },
-  replace: { kind: "replace", text: "Forces replacement" },
-  "likely-replace": { kind: "replace", text: "Likely forces replacement" },
-  "update-or-replace": { kind: "undecided", text: "Updates or replaces" },
-  update: { kind: "update", text: "Updates in place" },
-  "likely-update": { kind: "update", text: "Likely updates in place" },
-  "no-change": { kind: "no-op", text: "No change" },
-  "likely-no-change": { kind: "no-op", text: "Likely no change" },
-};
 
 const POSSIBLE: Partial<Record<KeyEffect["kind"], string>> = {
   replace: "May force replacement",
@@ -37,7 +17,7 @@ const POSSIBLE: Partial<Record<KeyEffect["kind"], string>> = {
 };
 
 export function effectText({ verdict, certainty }: RowEffect): KeyEffect {
-  const { kind, text } = DEFINITE[verdict] ?? UNKNOWN;
+  const { kind, text } = termsOf(verdict).effect ?? UNKNOWN;
   return { kind, text: certainty === "possible" ? (POSSIBLE[kind] ?? text) : text };
 }
 
