@@ -63,6 +63,7 @@ export type {
   ElementContext,
   ElementMove,
   Embedded,
+  EnclosingString,
   Ending,
   EqualityKind,
   Event,

@@ -505,6 +505,10 @@ export type DiffReadingKind = "server-fields" | "generated" | "filled-in" | "sto
  */
 export type DiffRow = { 
 /**
+ * For two documents, its index among the rows. A removed and an added element can share a path.
+ */
+id?: number, 
+/**
  * The path for display, such as `parameter[name="rds.force_ssl"].value`. `[?]` is an index that the input omits.
  */
 label: string, 
@@ -516,6 +520,10 @@ path: string,
  * The path of the list or string that was compared again. Absent if the row is the finding or group at `path`.
  */
 within?: string, 
+/**
+ * For two documents, the strings that contain the value, outermost first. Its range is that of the first.
+ */
+embeddedIn?: Array<EnclosingString>, 
 /**
  * The IDs of the findings that it shows. A row inside a value that was compared again has the gravest one in that value.
  */
@@ -632,6 +640,11 @@ selector: string | null, from: number, to: number, };
  * The format of an embedded document.
  */
 export type Embedded = "json" | "yaml" | "xml" | "base64" | "url";
+
+/**
+ * A string that holds a document, on at least one side.
+ */
+export type EnclosingString = { path: string, format: Embedded, };
 
 /**
  * The outcome for the data, from best to worst: it is kept, the apply fails, the apply fails unless the
@@ -1628,7 +1641,11 @@ export type RowEffect = { verdict: PredictedVerdict,
 /**
  * "possible" if it depends on an unknown or sensitive value, or if the key is open.
  */
-certainty: Certainty, };
+certainty: Certainty, 
+/**
+ * Set if the row forces replacement only because the string or list around it is compared as a whole.
+ */
+isOfWhole?: boolean, };
 
 /**
  * A row that reports shorten or fold.

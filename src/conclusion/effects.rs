@@ -39,16 +39,26 @@ pub fn add_effects(rows: &mut [DiffRow], differences: &PairDifferences, expected
         let verdict = if is_rejected {
             PredictedVerdict::Rejected
         } else {
-            verdict_of(source, forces, differences, expected)
+            verdict_of(row, source, forces, differences, expected)
         };
 
         let may_force = forces && expected.certainty == Certainty::Possible;
         let is_possible = is_uncomparable(row) || source.is_open || may_force;
+        let replaces = matches!(verdict, PredictedVerdict::Replace | PredictedVerdict::LikelyReplace);
+        let is_of_whole = replaces && !source.is_assumed_to_force && is_mutable_part(row);
         row.effect = Some(RowEffect {
             verdict: limits.apply_to_row(verdict),
             certainty: if is_possible { Certainty::Possible } else { Certainty::Definite },
+            is_of_whole: is_of_whole.then_some(true),
         });
     }
+}
+
+/// Whether a row is for a nested value whose own cost forces nothing.
+fn is_mutable_part(row: &DiffRow) -> bool {
+    let Some(origin) = &row.origin else { return false };
+    let is_nested = row.embedded_in.is_some() || origin.position.0.len() > 1;
+    is_nested && row.moves.is_none() && !origin.forces_itself
 }
 
 fn is_uncomparable(row: &DiffRow) -> bool {
@@ -73,12 +83,13 @@ fn source_of<'d, 'r>(by_path: &ByPath<'d, 'r>, path: &str) -> Option<&'d PairDif
 }
 
 fn verdict_of(
+    row: &DiffRow,
     source: &PairDifference,
     forces: bool,
     differences: &PairDifferences,
     expected: &Prediction,
 ) -> PredictedVerdict {
-    if source.is_settled_by_facts || expected.action == Action::NoOp {
+    if source.is_settled_by_facts || row.is_settled_by_facts() || expected.action == Action::NoOp {
         return if expected.is_assumed {
             PredictedVerdict::LikelyNoChange
         } else {

@@ -10,15 +10,16 @@ use crate::schema::{
     Because, CallEnd, CanonicalValues, Cause, CausedBy, Certainty, ChangeKind, ChangedBy, ChangedProperty,
     Classification, Conclusion, ContextValue, Counterpart, CounterpartRelation, Counts, Coverage, Diagnostic,
     DiagnosticSubjects, DiffKind, DiffReading, DiffReadingKind, DiffRow, EditSource, EditSourceKind,
-    ElementContext, ElementMove, Embedded, Event, Evidence, ExportInUse, FieldAction, Finding, FindingDetail,
-    FixKind, FixWhen, FixedProperty, Format, Grade, Group, GroupingKeys, Happens, Impact, ImportName,
-    InnerRule, Input, InsertedElement, KeyReason, KeyReasonKind, KnownTrap, Link, LinkKind, MoveDoubt,
-    MovedElement, OldObjectFate, OpenKey, OpenKeys, Outcome, PairEdit, PairEditKind, PairFix, PairTool,
-    PathStep, PlanCause, PlanCauseKind, PredictedVerdict, Prediction, PropertyDiff, ProviderCall,
-    ProviderMethod, Range, ReallyChanges, ReasonDetail, RemovedProtection, ReplaceOrder, Report, Resource,
-    RowEffect, RowMark, SecurityChange, SettledBy, Settlement, Severity, ShiftedElement, ShownValue, Stack,
-    Stake, StatementChange, SuggestedOutcomes, Suggestion, Summary, TemplateForm, TextPart, Tool,
-    UnlistedKey, UnlistedKeys, UpdateBody, ValueChange, ValueSketch, ValueType, Verdict,
+    ElementContext, ElementMove, Embedded, EnclosingString, Event, Evidence, ExportInUse, FieldAction,
+    Finding, FindingDetail, FixKind, FixWhen, FixedProperty, Format, Grade, Group, GroupingKeys, Happens,
+    Impact, ImportName, InnerRule, Input, InsertedElement, KeyReason, KeyReasonKind, KnownTrap, Link,
+    LinkKind, MoveDoubt, MovedElement, OldObjectFate, OpenKey, OpenKeys, Outcome, PairEdit, PairEditKind,
+    PairFix, PairTool, PathStep, PlanCause, PlanCauseKind, PredictedVerdict, Prediction, PropertyDiff,
+    ProviderCall, ProviderMethod, Range, ReallyChanges, ReasonDetail, RemovedProtection, ReplaceOrder,
+    Report, Resource, RowEffect, RowMark, RowOrigin, SecurityChange, SettledBy, Settlement, Severity,
+    ShiftedElement, ShownValue, Stack, Stake, StatementChange, SuggestedOutcomes, Suggestion, Summary,
+    TemplateForm, TextPart, Tool, UnlistedKey, UnlistedKeys, UpdateBody, ValueChange, ValueSketch, ValueType,
+    Verdict,
 };
 use json_diff::path::{Literal, Step};
 use std::borrow::Cow;
@@ -158,6 +159,12 @@ impl Redact for (Impact, Option<Stake>) {
     }
 }
 
+impl Redact for RowOrigin {
+    fn redact(&mut self, _: &Redaction) {
+        self.position.0.clear();
+    }
+}
+
 impl Redact for ReasonDetail {
     fn redact(&mut self, redaction: &Redaction) {
         if let ReasonDetail::Name(name) = self {
@@ -268,7 +275,8 @@ redact_fields! {
     Affects: total has_more listed;
     AlignedElements: old new matched_by;
     AttributeValue: path value origin;
-    DiffRow: label path within findings kind old new class cause really_changes evidence forces_replace computed context moves effect mark;
+    EnclosingString: path format;
+    DiffRow: id label path within embedded_in findings kind old new class cause really_changes evidence forces_replace computed context moves effect mark origin;
     ElementContext: element values;
     ContextValue: path text;
     ElementMove: selector from to;

@@ -51,7 +51,9 @@ pub use outcome::{
 };
 pub use reason::{KeyReason, KeyReasonKind, ReasonDetail};
 pub use report::{ActionCounts, Report, Resource, Summary, TemplateForm};
-pub use row::{ContextValue, DiffRow, ElementContext, ElementMove, RowEffect, RowMark};
+pub use row::{
+    ContextValue, DiffRow, ElementContext, ElementMove, EnclosingString, RowEffect, RowMark, RowOrigin,
+};
 pub use security::{AccessHolder, SecurityChange, StatementChange};
 pub use stack::{ExportInUse, ImportName, RemovedProtection, Stack, Tool};
 pub use suggestion::{Grade, InnerRule, Suggestion};

@@ -4,7 +4,8 @@ use super::{
     AttributeValue, Cause, Certainty, Classification, Evidence, PredictedVerdict, ReallyChanges, SettledBy,
     ShownValue,
 };
-use json_diff::kinds::ChangeKind;
+use json_diff::kinds::{ChangeKind, Embedded};
+use json_diff::path::Path;
 use json_diff::words;
 use serde::Serialize;
 #[cfg(test)]
@@ -15,6 +16,10 @@ use ts_rs::TS;
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
 pub struct DiffRow {
+    /// For two documents, its index among the rows. A removed and an added element can share a path.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub id: Option<u32>,
     /// The path for display, such as `parameter[name="rds.force_ssl"].value`. `[?]` is an index that the input omits.
     pub label: String,
     /// The path with the indexes of the new value, or for a removed element those of the old one.
@@ -23,6 +28,10 @@ pub struct DiffRow {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub within: Option<String>,
+    /// For two documents, the strings that contain the value, outermost first. Its range is that of the first.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub embedded_in: Option<Vec<EnclosingString>>,
     /// The IDs of the findings that it shows. A row inside a value that was compared again has the gravest one in that value.
     pub findings: Vec<u32>,
     pub kind: ChangeKind,
@@ -51,6 +60,27 @@ pub struct DiffRow {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub mark: Option<RowMark>,
+    #[serde(skip)]
+    pub origin: Option<RowOrigin>,
+}
+
+/// What the effects and the fix for two documents need to know about a row. It never leaves the core.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RowOrigin {
+    /// The path by index. It ends at a string that contains the value.
+    pub position: Path,
+    /// Whether provider facts make the values equal.
+    pub is_settled_by_facts: bool,
+    /// Whether the cost of its own key forces replacement.
+    pub forces_itself: bool,
+}
+
+/// A string that holds a document, on at least one side.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct EnclosingString {
+    pub path: String,
+    pub format: Embedded,
 }
 
 words! { (test)
@@ -67,6 +97,10 @@ words! { (test)
 }
 
 impl DiffRow {
+    pub fn is_settled_by_facts(&self) -> bool {
+        self.origin.as_ref().is_some_and(|origin| origin.is_settled_by_facts)
+    }
+
     /// A visible value that differs between the resources of a swap.
     pub fn changed(old: &AttributeValue, new: &AttributeValue) -> DiffRow {
         DiffRow {
@@ -83,6 +117,9 @@ impl DiffRow {
         DiffRow {
             label: path.clone(),
             path,
+            id: None,
+            embedded_in: None,
+            origin: None,
             within: None,
             findings: Vec::new(),
             kind: ChangeKind::Update,
@@ -133,8 +170,13 @@ pub struct ElementMove {
 /// The effect of a single row on the resource.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
+#[serde(rename_all = "camelCase")]
 pub struct RowEffect {
     pub verdict: PredictedVerdict,
     /// "possible" if it depends on an unknown or sensitive value, or if the key is open.
     pub certainty: Certainty,
+    /// Set if the row forces replacement only because the string or list around it is compared as a whole.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub is_of_whole: Option<bool>,
 }

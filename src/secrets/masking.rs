@@ -189,7 +189,7 @@ impl Masking {
     }
 
     /// An added or removed object as JSON, with a placeholder for each masked member. `None` if even its keys are sensitive.
-    pub fn by_member(&self, context: &SiteContext, object: Cursor) -> Option<String> {
+    pub fn by_member(&self, context: &SiteContext, object: Cursor, omits_empty: bool) -> Option<String> {
         let (rules, path, kind) = (context.differences.rules(), context.path(), self.kind_of(context));
         let (document, node) = object.location();
         if !object.is_map() || kind == NameKind::Data || self.redacts_structure(rules, document, node, &path)
@@ -202,7 +202,7 @@ impl Masking {
             let path = Path([&path.0[..], &[Step::Key(key.clone())]].concat());
             let shown = self.shown_at(rules, value.location(), &path, kind.member_in(document, node, &key));
             let text = shown.text.or(shown.redacted_text).unwrap_or_else(|| json::quoted(REDACTED));
-            if !matches!(text.as_str(), "null" | "\"\"" | "[]") {
+            if !omits_empty || !matches!(text.as_str(), "null" | "\"\"" | "[]") {
                 members.push(format!("{}:{text}", json::quoted(&key)));
             }
         }

@@ -129,9 +129,19 @@ impl Differences {
     /// Isolates one site, to try other keywords on it.
     pub fn trial(&self, site: DiffSite) -> Differences {
         let pair = self.pair_at(site.path);
-        let pairs = DocumentPairs::new(Rc::clone(&pair.old), Rc::clone(&pair.new), pair.dialect);
+        self.trial_of(site, [Rc::clone(&pair.old), Rc::clone(&pair.new)], self.paths.values(site.path))
+    }
+
+    /// The same, with other values in the site's place.
+    pub(super) fn trial_of(
+        &self,
+        site: DiffSite,
+        [old, new]: [Rc<Document>; 2],
+        values: NodePair,
+    ) -> Differences {
+        let pairs = DocumentPairs::new(old, new, self.pair_at(site.path).dialect);
         let base = [self.paths.path(&self.pairs, site.path), self.paths.positional(&self.pairs, site.path)];
-        let paths = PathTree::below_base(base, self.paths.values(site.path));
+        let paths = PathTree::below_base(base, values);
         let path_rules = PathRules::with_root(Rc::clone(self.rules()), self.rule_state(site.path).clone());
         Differences {
             counts_removed_keys: self.counts_removed_keys,

@@ -125,7 +125,7 @@ impl Differences {
     }
 
     /// Compares an element or member that both sides have, or classifies one that only one side has.
-    fn compare_element(&mut self, base: PathId, part: PathPart, values: NodePair) {
+    pub(super) fn compare_element(&mut self, base: PathId, part: PathPart, values: NodePair) {
         let path = self.paths.below(base, part, values);
         self.resolve_new_paths();
         match values {

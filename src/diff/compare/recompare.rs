@@ -5,6 +5,7 @@ use json_diff::diff::{DiffSite, DocumentPair, NodePair, PairedElement, PathId, P
 use json_diff::json::Document;
 use json_diff::kinds::{ChangeKind, Embedded};
 use json_diff::pulumi_value::has_opaque;
+use json_diff::sort::Order;
 use std::rc::Rc;
 
 const WHOLE: DiffSite = DiffSite { path: PathId::ROOT, kind: ChangeKind::Update };
@@ -32,6 +33,26 @@ impl Differences {
                 NodePair { old: None, .. } => inner.push_plain(DiffSite { path, kind: ChangeKind::Add }),
                 NodePair { new: None, .. } => inner.push_plain(DiffSite { path, kind: ChangeKind::Delete }),
                 _ => inner.compare_below(path),
+            }
+        }
+        inner
+    }
+
+    /// Compares the old elements that a list keeps with themselves in their new order, by position.
+    pub fn with_order_alone(&self, list: PathId, elements: &[PairedElement]) -> Differences {
+        let (document, old) = (&self.pair_at(list).old, self.paths.values(list).old);
+        let documents = [Rc::clone(document), Rc::clone(document)];
+        let mut inner =
+            self.trial_of(DiffSite { path: list, ..WHOLE }, documents, NodePair { old, new: old });
+
+        let reordered: Vec<_> =
+            elements.iter().filter_map(|each| each.values.new.and(each.values.old)).collect();
+        let mut original = reordered.clone();
+        original.order();
+
+        for (index, (old, new)) in (0..).zip(original.into_iter().zip(reordered)) {
+            if old != new {
+                inner.compare_element(PathId::ROOT, PathPart::Index(index), NodePair::both(old, new));
             }
         }
         inner

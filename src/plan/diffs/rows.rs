@@ -147,6 +147,9 @@ fn valueless_row(path: String) -> DiffRow {
     DiffRow {
         label: path.clone(),
         path,
+        id: None,
+        embedded_in: None,
+        origin: None,
         within: None,
         findings: Vec::new(),
         kind: ChangeKind::Update,

@@ -10,8 +10,12 @@ use json_diff::kinds::{ChangeKind, ValueType};
 /// Deeper values are copied as they are written.
 const MAX_DEPTH: usize = 32;
 
-/// Both values, masked. They include their unknown members, and a whole element omits its empty ones.
-pub fn row_values(reviewed: &ReviewedResource, context: &SiteContext) -> [Option<ShownValue>; 2] {
+/// Both values, masked. They include their unknown members, and in a plan a whole element omits its empty ones.
+pub fn row_values(
+    reviewed: &ReviewedResource,
+    context: &SiteContext,
+    is_plan: bool,
+) -> [Option<ShownValue>; 2] {
     let masking = &reviewed.explained.masking;
     let is_element = context.site.kind != ChangeKind::Update
         && !context.differences.paths.ends_with_key(context.site.path);
@@ -27,10 +31,10 @@ pub fn row_values(reviewed: &ReviewedResource, context: &SiteContext) -> [Option
 
         let is_redacted_whole = shown.text.is_none() && shown.redacted_text.is_none();
         if is_redacted_whole && is_element && !reviewed.has_positional_scope(&context.path()) {
-            shown.redacted_text = masking.by_member(context, value);
+            shown.redacted_text = masking.by_member(context, value, is_plan);
         } else if shown.text.is_some() && (is_element || value.is_opaque()) {
             // In a block of zero values, an empty member may be what the provider does not read back.
-            let omits_empty = is_element && !value.members().all(|(_, member)| member.is_zero());
+            let omits_empty = is_plan && is_element && !value.members().all(|(_, member)| member.is_zero());
             shown.text = Some(json_of(value, omits_empty, MAX_DEPTH));
         }
     }

@@ -49,27 +49,28 @@ export function secretWarning(mayHoldSecret: boolean, report: PlainReport | unde
 /** Removes source ranges, which reveal the length of redacted values. */
 export function withoutRanges(report: PlainReport): PlainReport {
   const shown = (value: ShownValue | null) => value && { ...value, range: null };
+  const withoutRange = <Change extends Pick<Finding, "old" | "new">>(change: Change): Change => ({
+    ...change,
+    old: shown(change.old),
+    new: shown(change.new),
+  });
+
   const reduced = mapResources(
     report,
     (resource) => resource,
     (resource) => ({
       ...resource,
       findings: resource.findings.map((finding) => ({
-        ...finding,
-        old: shown(finding.old),
-        new: shown(finding.new),
+        ...withoutRange(finding),
         remote: shown(finding.remote),
       })),
-      groups: resource.groups.map((group) => ({ ...group, old: shown(group.old), new: shown(group.new) })),
+      groups: resource.groups.map(withoutRange),
+      ...(resource.rows && { rows: resource.rows.map(withoutRange) }),
     }),
   );
   if (isPlan(reduced)) return reduced;
 
-  const spellings = reduced.spellings?.map((change) => ({
-    ...change,
-    old: shown(change.old),
-    new: shown(change.new),
-  }));
+  const spellings = reduced.spellings?.map(withoutRange);
   return { ...reduced, ...(spellings && { spellings }), ...reducedObjects(report, withoutRanges) };
 }
 
