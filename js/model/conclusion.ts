@@ -68,6 +68,9 @@ export const lacksSchema = (conclusion: Conclusion): boolean => hasReason(conclu
 /** Whether Old may be the live resource, although CloudFormation compares two templates. */
 export const lacksTemplate = (conclusion: Conclusion): boolean => hasReason(conclusion, "no-template");
 
+/** Whether a replacement only registers a new revision of a task definition. */
+export const isNewRevision = (conclusion: Conclusion): boolean => hasReason(conclusion, "revision");
+
 export const hasReason = ({ reasons }: Conclusion, wanted: KeyReasonKind): boolean =>
   reasons.some(({ kind }) => kind === wanted);
 

@@ -11,14 +11,14 @@
 //!
 //! The unread hunk may change the selector, so no update is likely any more. But it cannot make the API server accept `"3"`.
 //!
-//! | Limit | Effect | Why it has this place |
-//! |---|---|---|
-//! | 1. Assumed equality | Lowers NO CHANGE to LIKELY, and sets `is_assumed`. | It reads the normalized action, which 4 and 5 replace. |
-//! | 2. A rejected value | Raises the verdict as written to REJECTED. | 3 and 5 must see a rejection, to leave it as it is. |
-//! | 3. An assumed type or template | Lowers each definite verdict to LIKELY. | It sets `is_assumed` only on a NO CHANGE that 2 has left. |
-//! | 4. Respelled keys | Makes each verdict UPDATE OR REPLACE. | It overrides 1 to 3, which presume that the keys match. |
-//! | 5. An excerpt | Lowers NO CHANGE to LIKELY. An unread hunk raises that, and an update, to UPDATE OR REPLACE. | It keeps a replacement or rejection, so those must be final. |
-//! | 6. Open keys | Lowers `at_least` to the action without them. | 4 and 5 reset `at_least`. |
+//! | Limit | When | Effect | Why it has this place |
+//! |---|---|---|---|
+//! | 1. Assumed equality | Normalizing equates values that are only likely equivalent, which limits that verdict alone. Both are limited if Pulumi's bridge converts a value, or if a wrapper is skipped and nothing else really differs. | Lowers NO CHANGE to LIKELY, and sets `is_assumed`. | It reads the normalized action, which 4 and 5 replace. |
+//! | 2. A rejected value | New gives a Kubernetes field the wrong type. | Raises the verdict as written to REJECTED. | 3 and 5 must see a rejection, to leave it as it is. |
+//! | 3. An assumed type or template | The facts are those of an inferred or related type, or a live resource is compared with a `CloudFormation` template. | Lowers each definite verdict to LIKELY. | It sets `is_assumed` only on a NO CHANGE that 2 has left. |
+//! | 4. Respelled keys | Without a type, the keys match only across camel and snake case. | Makes each verdict UPDATE OR REPLACE. | It overrides 1 to 3, which presume that the keys match. |
+//! | 5. An excerpt | The input is a line diff, or another part of the documents. | Lowers NO CHANGE to LIKELY. An unread hunk raises that, and an update, to UPDATE OR REPLACE, and keeps `is_assumed`. | It keeps a replacement or rejection, so those must be final. |
+//! | 6. Open keys | Only Old has a key, and the service may have set it. | Lowers `at_least` to the action without them. | 4 and 5 reset `at_least`. |
 //!
 //! The outcome with the user's rules alone assumes nothing, so only 4 and 5 concern it.
 
@@ -123,12 +123,15 @@ impl VerdictLimits {
         }
 
         for prediction in [expected, normalized].into_iter().chain(with_rules) {
+            if prediction.action == Action::NoOp {
+                assume(prediction);
+            }
+
             let is_mild = matches!(prediction.action, Action::NoOp | Action::Update)
                 && prediction.verdict != PredictedVerdict::Rejected;
             if self.has_unread_hunks && is_mild {
-                *prediction = Prediction::undecided(take(&mut prediction.paths));
-            } else if prediction.action == Action::NoOp {
-                assume(prediction);
+                let undecided = Prediction::undecided(take(&mut prediction.paths));
+                *prediction = Prediction { is_assumed: prediction.is_assumed, ..undecided };
             }
         }
     }
@@ -195,15 +198,24 @@ mod tests {
     }
 
     #[test]
-    fn an_undecided_verdict_assumes_no_equality() {
-        let respelled = VerdictLimits { is_respelled: true, ..VerdictLimits::default() };
+    fn respelled_keys_assume_no_equality() {
+        let limits =
+            VerdictLimits { is_respelled: true, has_likely_equivalents: true, ..VerdictLimits::default() };
 
-        for limits in [respelled, unread()] {
-            let limits = VerdictLimits { has_likely_equivalents: true, ..limits };
-            assert_eq!(
-                limits.apply(predicted(NoChange, Action::NoOp)).normalized,
-                Prediction::undecided(Vec::new())
-            );
+        assert_eq!(
+            limits.apply(predicted(NoChange, Action::NoOp)).normalized,
+            Prediction::undecided(Vec::new())
+        );
+    }
+
+    #[test]
+    fn an_unread_hunk_keeps_an_assumed_equality() {
+        let likely = VerdictLimits { has_likely_equivalents: true, ..unread() };
+        let updated = likely.apply(predicted(PredictedVerdict::Update, Action::Update));
+        let unchanged = unread().apply(predicted(NoChange, Action::NoOp));
+
+        for Conclusion { normalized, .. } in [updated, unchanged] {
+            assert_eq!((normalized.verdict, normalized.is_assumed), (UpdateOrReplace, true));
         }
     }
 

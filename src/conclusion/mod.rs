@@ -14,6 +14,7 @@ mod one_sided;
 mod open_keys;
 mod reasons;
 mod references;
+mod revision;
 mod verdict;
 
 pub use differences::{PairDifference, PairDifferences, host_of};
@@ -22,6 +23,7 @@ pub use inferred::ComparedPair;
 pub use manifest::data_of_object;
 pub use objects::{stream_reason, with_objects};
 pub use references::gains_reference;
+pub use revision::is_new_revision;
 pub use verdict::predict;
 
 use crate::report::{ReviewedPair, ReviewedResource, coverage};

@@ -5,6 +5,7 @@ use super::embedded::embedded_mismatches;
 use super::line_diff::header_reasons;
 use super::manifest::manifest_reasons;
 use super::observations::observations;
+use super::revision::is_new_revision;
 use crate::diff::decide::SiteContext;
 use crate::normalize::quantity_in_base_units;
 use crate::providers::facts::{AppliedFacts, kubernetes};
@@ -61,6 +62,9 @@ fn fact_reasons(differences: &PairDifferences, facts: &AppliedFacts) -> Vec<KeyR
     }
     if differences.is_live_against_template || differences.all.iter().any(|each| each.may_be_resolved) {
         reasons.push(KeyReason::of_resource(KeyReasonKind::NoTemplate));
+    }
+    if is_new_revision(differences) {
+        reasons.push(KeyReason::of_resource(KeyReasonKind::Revision));
     }
 
     for each in &differences.all {

@@ -118,6 +118,8 @@ words! { (test)
         NoSchema = "no-schema",
         /// The old document may be the live resource, but `CloudFormation` compares two templates. The path is empty.
         NoTemplate = "no-template",
+        /// The replacement only registers a new revision of an ECS task definition. The path is empty.
+        Revision = "revision",
         /// The new document has null where the old one has a value, which the service may have filled in.
         NullInNew = "null-in-new",
         /// Nothing differs but the order of keys, first in this object.

@@ -12,6 +12,7 @@ use super::edit::has_stored_digest;
 use super::rank::edit_rank;
 use crate::conclusion::{
     PairDifference, PairDifferences, data_of_object, differences_of, gains_reference, host_of,
+    is_new_revision,
 };
 use crate::diff::decide::SiteContext;
 use crate::impact::data_of_type;
@@ -201,6 +202,11 @@ fn choose(differences: &PairDifferences) -> Option<ChosenFix> {
 fn may_undo(differences: &PairDifferences) -> bool {
     // The objects of a stream change together: reverting a selector disconnects its Service.
     if differences.reviewed.documents.stream == Some(StreamPart::Object) {
+        return false;
+    }
+
+    // A new revision is how a task definition is deployed.
+    if is_new_revision(differences) {
         return false;
     }
 
