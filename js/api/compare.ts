@@ -13,7 +13,7 @@ import { isIgnored } from "../bridge/ignored.js";
 import { type LiveValues, liveValues } from "../bridge/live-values.js";
 import { buffer, call, optionBuffers } from "../bridge/module.js";
 import { checkedOptions } from "../bridge/options.js";
-import type { PairRow } from "../bridge/rows.js";
+import type { PairReportRow } from "../bridge/rows.js";
 import { compareData } from "../bridge/same-data.js";
 import { comparisonOf } from "../lazy/reports.js";
 import type { JsonInput, Options } from "../model/options.js";
@@ -28,7 +28,7 @@ const SIMPLE_OPTIONS: ReadonlySet<string> = new Set(["type", "rules", "facts", "
 const MAX_SHAPES = 4096;
 
 /** The core's results for identical objects, by the text of the rules and then by shape. */
-const identicalRows = /* @__PURE__ */ new Map<string, Map<string, PairRow>>();
+const identicalRows = /* @__PURE__ */ new Map<string, Map<string, PairReportRow>>();
 let shapes = 0;
 
 export function compareDocuments(
@@ -114,7 +114,7 @@ function shapeOf(document: Readonly<Record<string, unknown>>, { type, dialect }:
 }
 
 /** Asks the core only about the first object of each shape. */
-function identicalRow(handle: Handle, rules: EncodedDocument | undefined, shape: string): PairRow {
+function identicalRow(handle: Handle, rules: EncodedDocument | undefined, shape: string): PairReportRow {
   const text = typeof rules === "string" ? rules : "{}";
   const known = identicalRows.get(text)?.get(shape);
   if (known !== undefined) return known;
@@ -123,6 +123,6 @@ function identicalRow(handle: Handle, rules: EncodedDocument | undefined, shape:
     shapes = 1;
   }
   const row = handle.pairReport();
-  identicalRows.set(text, (identicalRows.get(text) ?? new Map<string, PairRow>()).set(shape, row));
+  identicalRows.set(text, (identicalRows.get(text) ?? new Map<string, PairReportRow>()).set(shape, row));
   return row;
 }

@@ -10,7 +10,7 @@ import { checkedInteger } from "./arguments.js";
 import type { OptionDocuments } from "./documents.js";
 import { allocatedBytes, call, currentInstance, optionBuffers } from "./module.js";
 import { checkUnlistedKind } from "./options.js";
-import type { PairRow, PlanRow } from "./rows.js";
+import type { PairReportRow, PlanRow } from "./rows.js";
 
 /** The budget for evictable comparisons, including what they have added to the module's caches. */
 const MAX_KEPT_BYTES = 96 * 2 ** 20;
@@ -122,8 +122,8 @@ export class Handle {
     return this.use((held) => held.report()) as PlanRow;
   }
 
-  pairReport(): PairRow {
-    return this.use((held) => held.pairReport()) as PairRow;
+  pairReport(): PairReportRow {
+    return this.use((held) => held.pairReport()) as PairReportRow;
   }
 
   detail(finding: number): FindingDetail | null {

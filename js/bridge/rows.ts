@@ -6,7 +6,7 @@ import type { Format, ReallyChanges, ResourceFields, Stack, Summary } from "../g
 export type ResourceText = string;
 
 /** Only the type and the number of attributes describe an unchanged resource. There is none if a document cannot be read. */
-export type PairRow = [
+export type PairReportRow = [
   schema: number,
   identical: boolean,
   resource: ResourceText | [type: string, unchanged: number] | null,

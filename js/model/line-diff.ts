@@ -34,6 +34,13 @@ export const objectsOf = (report: PlainReport): readonly ComparedObject[] =>
 export const objectTitle = ({ name, report }: ComparedObject): string =>
   detailOf(conclusionOf(report), "object-name") ?? name;
 
+/** The kind of an object of a stream. */
+export const kindOf = ({ report }: ComparedObject): string | undefined =>
+  detailOf(conclusionOf(report), "stream-object");
+
+export const isDefinition = (object: ComparedObject): boolean =>
+  kindOf(object) === "CustomResourceDefinition";
+
 /** The path in the whole diff for a path in one of its objects. */
 export function pathInDiff(name: string, path: string): string {
   const key = /^\w+$/.test(name) ? name : `[${JSON.stringify(name)}]`;

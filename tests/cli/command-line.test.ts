@@ -159,8 +159,8 @@ describe("as text", () => {
 
   test("the Pulumi dialect treats null as missing", () => {
     const verdict = (...options: string[]) => run(["-", "null.json", ...options], { input: "{}" }).out;
-    expect(verdict()).toContain("As written: UPDATE OR REPLACE");
-    expect(verdict("--dialect", "json")).toContain("As written: UPDATE OR REPLACE");
+    expect(verdict()).toContain("Verdict: UPDATE OR REPLACE");
+    expect(verdict("--dialect", "json")).toContain("Verdict: UPDATE OR REPLACE");
     expect(verdict("--dialect", "pulumi")).toContain("As written: NO CHANGE");
   });
 
@@ -265,7 +265,7 @@ describe("two plans", () => {
   test("are not detected in resources with a log-like property", () => {
     const side = (size: number) => JSON.stringify({ call: { method: "GET", request: { size } } });
     writeFileSync(join(folder, "call.json"), side(1));
-    expect(run(["call.json", "-"], { input: side(2) }).out).toContain("As written: UPDATE OR REPLACE");
+    expect(run(["call.json", "-"], { input: side(2) }).out).toContain("Verdict: UPDATE OR REPLACE");
   });
 });
 

@@ -18,10 +18,14 @@ export function titleText(view: ReportView, name: string, gate?: GateView): stri
   const doubts: string[] = [];
   if (view.kind === "plan" && view.isIncomplete) doubts.push("Incomplete input");
   if (gate?.result === "undecided" && gate.flags !== "") doubts.push("Gate inconclusive");
-  const ownSymbol = view.kind === "plan" ? symbolOf(view.risk) : "";
-  const symbol = gate?.result === "failed" ? STOP : ownSymbol || (doubts.length > 0 ? WARNING : "");
+  const symbol = gate?.result === "failed" ? STOP : ownSymbol(view) || (doubts.length > 0 ? WARNING : "");
   const parts = [inline([name]), ...doubts, headlineOf(view, gate)];
   return `${symbol && `${symbol} `}${parts.filter(Boolean).join(" · ")}`;
+}
+
+function ownSymbol(view: ReportView): string {
+  if (view.kind === "plan") return symbolOf(view.risk);
+  return view.isRejected ? STOP : "";
 }
 
 function headlineOf(view: ReportView, gate?: GateView): string {

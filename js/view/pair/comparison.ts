@@ -26,6 +26,7 @@ import { withoutNormalizing } from "./line-diff.js";
 import { asOpenKey, openKeyAdvice } from "./open-keys.js";
 import { forcingMarker } from "./row-effects.js";
 import { type PairRow, pairDiff } from "./rows.js";
+import { schemaDetailsLabel } from "./schema-details.js";
 import { soleObjectRows } from "./sole-object.js";
 import { pairVerdict } from "./verdict.js";
 
@@ -40,9 +41,9 @@ export function comparisonView(
   const verdict = pairVerdict(concluded, diff, report, { ...options, isLog: report.format === "diff-log" });
 
   const serverSet = new Set(options.verbose ? [] : diff.differences.filter(isServerSet));
-  const listed = diff.rows.filter(
-    ({ row, source }) => !serverSet.has(source) && !options.foldedRows?.has(row),
-  );
+  const own = diff.rows.filter(({ row, source }) => !serverSet.has(source) && !options.foldedRows?.has(row));
+  const listed = own.filter(({ row }) => !options.schemaDetails?.has(row));
+  const schemaDetails = own.length - listed.length;
   const open = listed.filter((each) => each.open);
   const shown = withinLimit(listed, resource, options);
 
@@ -61,6 +62,7 @@ export function comparisonView(
     fix: [...verdict.fix, ...fix],
     unlisted: countsText({
       unchanged: isBrief ? 0 : resource.counts.unchanged,
+      [schemaDetailsLabel(schemaDetails)]: schemaDetails,
       "set by Kubernetes": serverSet.size,
       "not in the configuration": resource.counts.unmanaged,
       "in a different notation": resource.counts.spelling - spellings.length,

@@ -125,8 +125,8 @@ describe("a chart upgrade", () => {
       "PersistentVolumeClaim disk",
       "ConfigMap typo",
       "Service gone",
-      "ConfigMap horn",
       "ConfigMap edited",
+      "ConfigMap horn",
     ]);
     expect(foldedObjects.size).toBe(3);
     expect(fold?.groups).toMatchObject([
