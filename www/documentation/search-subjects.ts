@@ -22,11 +22,14 @@ export const SUBJECTS: Record<string, Record<string, string>> = {
     "reviewing-a-cdk-pull-request": "compare cdk.out directories, branches",
     "renamed-and-moved-constructs": "logical ID",
   },
-  "old-and-new.html": {
-    "compare-two-documents": "JSON files, before and after",
+  "kubernetes.html": {
     "check-a-helm-upgrade": "Kubernetes manifests, chart, Kustomize, several YAML documents",
+    "after-a-rejection": "field is immutable, upgrade failed",
     "read-a-line-diff": "kubectl, git, Helm, Argo CD, patch",
     "a-diff-that-returns-after-each-apply": "out of sync",
+  },
+  "old-and-new.html": {
+    "compare-two-documents": "JSON files, before and after",
     verdicts: "likely, update in place or replace",
     "mark-a-key-as-immutable": "forces replacement",
     "ignore-a-key": "ignore noisy keys, tags, timestamps",
