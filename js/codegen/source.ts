@@ -41,7 +41,9 @@ export function normalizerIn(language: Language, material: Material): string {
     opening.join("\n\n"),
     ...parts.rules,
     commentLine(language, DIVIDER),
-    commentLine(language, "Keep the rule file beside this code."),
+    generalAdvice(language)
+      .map((line) => commentLine(language, line))
+      .join("\n"),
     ...parts.main,
     declarations.join("\n"),
     ...parts.helpers.filter(isFunction),
@@ -128,17 +130,22 @@ function headerLines(language: Language, material: Material, omissions: readonly
   const heading = "These rules are not supported here. Unless noted, their values are compared strictly:";
   return [
     ...language.usage,
-    "",
-    "Pass the response that read gets, also in create and update. If only create returns a value,",
-    "such as an issued key, copy it from the old state into each later response.",
-    "",
-    "Pulumi encrypts an output only if the input of the same name is secret. List other secrets in",
-    `${language.secretOutputs}, and also _inputKeys if the keys of a map are secret.`,
     ...(factSource === null ? [] : ["", `Includes provider facts from ${factSource}.`]),
     ...(hasConvertedKeys ? ["", CONVERTED_KEYS] : []),
     ...(omissions.length === 0 ? [] : ["", heading, ...omissions.map(line)]),
   ];
 }
+
+/** Advice that applies to any input. It follows the divider, so that the rules are near the top. */
+const generalAdvice = ({ secretOutputs }: Language): string[] => [
+  "Keep the rule file beside this code.",
+  "",
+  "After you create or update the resource, fetch it as read does, and pass that response. If only",
+  "create returns a value, such as an issued key, copy it from the old state into each later response.",
+  "",
+  "Pulumi encrypts an output only if the input of the same name is secret. List other secrets in",
+  `${secretOutputs}, and also _inputKeys if the keys of a map are secret.`,
+];
 
 const CONVERTED_KEYS =
   "This code does not rename keys. Convert each response and older state to the keys of the inputs.";

@@ -104,3 +104,20 @@ test("the code is folded below its rules", async () => {
   expect(await visibleCode()).toContain("function diff");
   await page.keyboard.press("Escape");
 });
+
+test("general limits fold below the code, which is copied with its general advice", async () => {
+  await compare({ size: "1" }, { size: 1 });
+  await button("Generate diff()").click();
+  const limits = page.getByRole("list", { name: "Limits" });
+
+  expect(await page.locator("pre.preview").innerText()).not.toContain("additionalSecretOutputs");
+  expect(await limits.isVisible()).toBe(false);
+  await page.locator("pre.preview ~ details summary", { hasText: "passwords" }).click();
+  await limits.waitFor();
+
+  await button("Copy").click();
+  await expect
+    .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+    .toContain("additionalSecretOutputs");
+  await page.keyboard.press("Escape");
+});
