@@ -60,6 +60,14 @@ const JOURNEYS = {
     [click("[data-export=typescript]"), { "pre.preview": /diff/ }],
     [click("[role=tab]", "Python"), { "pre.preview": /^# .*"partitions": integer/ }],
   ],
+  "a value inside a string has its own row": [
+    [click("button", "Clear"), { "#old-field:focus": "" }],
+    [paste(JSON.stringify({ retry: '{"limit": 5}' })), { ".waiting": /New/ }],
+    [click("#new-field"), { "#new-field:focus": "" }],
+    [paste(JSON.stringify({ retry: '{"limit": 6}' })), { "tbody.row": /^retry\.limit 5 6 Changed/ }],
+    [click("tbody.row .disclosure"), { ".choices": /^For all of retry/ }],
+    [click("tbody.row .key"), { "#new-field:focus .marked": /limit/ }],
+  ],
   "undo restores what a paste replaced": [
     ...PAIR,
     [paste(terraformPlan()), { ".plan-summary": /4 to replace/ }],

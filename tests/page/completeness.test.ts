@@ -9,6 +9,7 @@ import { facts } from "whyreplace/provider-facts";
 import { compareDiff, comparePasted } from "#package/api/pasted.js";
 import { unchangedValuesOf } from "#package/bridge/source.js";
 import { happensTo, hasAction } from "#package/model/actions.js";
+import { rowsOf } from "#package/model/rows.js";
 import { isListed } from "#package/view/plan/outline/outline.js";
 import { planSummary } from "#package/view/plan/summary/summary.js";
 import { displayPath } from "#package/view/values/json-format.js";
@@ -38,17 +39,12 @@ async function give(given: Given) {
   }, given);
 }
 
-/** The paths of all rows, once every group is open and no more are left. */
+/** The paths of all rows, once every fold is open and no more are left. */
 async function allPaths(): Promise<string[]> {
   const { page } = shown;
   await page.locator(".differences details").evaluateAll((all: HTMLDetailsElement[]) => {
     for (const details of all) details.open = true;
   });
-  const closed = page.locator("tbody .link[aria-expanded=false]");
-  for (let left = await closed.count(); left > 0; left -= 1) {
-    await closed.first().click();
-    await expect.poll(() => closed.count()).toBeLessThan(left);
-  }
   while ((await page.locator(".more-rows").count()) > 0) await page.locator(".more-rows").click();
   // The report has no findings for equal numbers or for computed keys.
   return page
@@ -57,20 +53,13 @@ async function allPaths(): Promise<string[]> {
 }
 
 /** A resource is shown as reported. Its forcing attributes are those without rules. */
-async function expectShown(
-  { findings, groups, rows = [] }: Pick<Resource, "findings" | "groups" | "rows">,
-  planned = { findings, groups },
-) {
-  // A list that is paired by content has one table row, which shows the changes inside it.
-  const paths = await allPaths();
-  const isInList = (path: string) =>
-    rows.some(({ within }) => within !== undefined && path.startsWith(`${within}[`));
-  const all = [...findings, ...groups].filter(({ path }) => paths.includes(path) || !isInList(path));
-  for (const { within = "" } of rows) expect(paths.some((path) => path.startsWith(within))).toBe(true);
-  expect(paths.sort()).toEqual(all.map(({ path }) => path).sort());
-  const flagged = await shown.page.locator("tbody.forces").count();
-  const inPlan = [...planned.findings, ...planned.groups].filter(({ forcesReplace }) => forcesReplace);
-  expect(flagged).toBe(all.filter(({ path }) => inPlan.some((forces) => forces.path === path)).length);
+async function expectShown(resource: Pick<Resource, "findings" | "groups" | "rows">, planned = resource) {
+  const paths = rowsOf(resource).map(({ path }) => path);
+  expect((await allPaths()).sort()).toEqual(paths.sort());
+
+  const causes = rowsOf(planned).filter(({ forcesReplace }) => forcesReplace);
+  const forcing = paths.filter((path) => causes.some((cause) => cause.path === path));
+  expect((await shown.attributes("tbody.forces", "data-path")).sort()).toEqual(forcing);
 }
 
 /** The keys without a difference are counted, and listed in one place: in the table, or else on request. */
@@ -110,7 +99,7 @@ test.each(STREAMS)(
   async ({ old, new: now }) => {
     const { objects = [] } = comparePasted(old, now, { facts });
     const reported = objects.flatMap(({ name, report }) =>
-      report.findings.map(({ path }) => `["${name}"].${path}`),
+      rowsOf(report).map(({ path }) => `["${name}"].${path}`),
     );
 
     await shown.after(() => give({ ...NOTHING, old, new: now }));
@@ -137,7 +126,7 @@ describe("a pair", () => {
         rows.map((row) => `${row.getAttribute("data-path")} ${row.getAttribute("data-class")}`),
       );
     expect(classes).toEqual(
-      expect.arrayContaining(report.findings.map((each) => `${each.path} ${each.class}`)),
+      expect.arrayContaining(rowsOf(report).map((each) => `${each.path} ${each.class}`)),
     );
     expect(await shown.page.locator("tbody.spelling").count()).toBe(report.counts.spelling);
     await expectOtherKeysShown(report);

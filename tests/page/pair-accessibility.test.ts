@@ -54,10 +54,7 @@ test("no accessibility violations in any state", async () => {
   const { old, now, rules } = permuted();
   await shown.compare(old, now, rules);
   await check("a group");
-  await page.getByRole("button", { name: "Show 4 positions in env" }).click();
-  await page.locator("tbody.part").first().waitFor();
-  await check("an open group");
-  await shown.open("policy");
+  await shown.open("policy.max");
   await check("an open row");
   await shown.after(() => page.getByRole("button", { name: "Accept json" }).click());
   await check("a document in a text");

@@ -30,7 +30,7 @@ describe("a list in another order", () => {
     const { old, now, rules } = permuted();
     const told = await shown.compare(old, now, rules);
     expect([told.verdict.replaces, told.counts.real]).toEqual([["env"], 5]);
-    expect(await shown.page.locator(".path").allInnerTexts()).toEqual(["env", "policy"]);
+    expect(await shown.page.locator("tbody.row[data-path^=env]").count()).toBe(1);
     expect(await shown.actions()).toEqual(["replace"]);
     expect([
       ...(await shown.verdictText()),
@@ -52,43 +52,27 @@ describe("a list in another order", () => {
     expect(await focused()).toBe("env");
   });
 
-  test("labels its elements as positional after an insertion and a move", async () => {
+  test("has a row for an inserted element, and one for its order", async () => {
     const items = [{ name: "a" }, { name: "b" }, { name: "c" }];
     const side = (items: object[]) => JSON.stringify({ env: items });
     await shown.compare(side(items), side([{ name: "new" }, ...items.slice(2), ...items.slice(0, 2)]));
-    await shown
-      .row("env")
-      .getByRole("button", { name: /^Show 4 positions/ })
-      .click();
-    await expect
-      .poll(() => shown.row("env[1].name").locator(".class").innerText())
-      .toContain("Differs by position");
+    expect(await shown.attributes("tbody.row", "data-path")).toEqual(["env[0]", "env"]);
   });
 
-  test("opens to its first hundred findings", async () => {
+  test("stays one row if it is long", async () => {
     const items = Array.from({ length: 260 }, (_, at) => ({ name: `n${at}`, value: `v${at}` }));
     const side = (items: object[], z: number) => JSON.stringify({ env: items, z });
     await shown.compare(side(items, 1), side([...items].reverse(), 2));
-    const paths = async () => (await shown.rows()).map((row) => row.split(" | ")[0]);
-    expect(await paths()).toEqual(["z", "env"]);
-    await shown.row("env").locator("tr").first().focus();
-    await tabTo("Show 100 of 520 positions in env");
-    await shown.page.keyboard.press("Enter");
-    await expect.poll(paths).toHaveLength(102);
-    expect((await paths()).slice(0, 4)).toEqual(["z", "env", "env[0].name", "env[0].value"]);
+    expect(await shown.attributes("tbody.row", "data-path")).toEqual(["z", "env"]);
     expect(await shown.title()).toBe("1 changed value, 1 difference in order");
-    await shown
-      .row("env")
-      .getByRole("button", { name: "Hide 100 of 520 positions in env", exact: true })
-      .press("Enter");
-    await expect.poll(paths).toEqual(["z", "env"]);
   });
 
   test("nested rules are accepted with their document, and the remaining row keeps its place and focus", async () => {
     const { old, now, rules } = permuted();
     await shown.compare(old, now, rules);
-    await shown.open("policy");
-    const suggestion = shown.row("policy").locator(".suggestion");
+    const paths = await shown.attributes("tbody.row", "data-path");
+    await shown.open("policy.Statement[0].Effect");
+    const suggestion = shown.row("policy.Statement[0].Effect").locator(".suggestion");
     expect((await suggestion.innerText()).replace(/\s+/g, " ")).toMatchSnapshot();
     const accept = suggestion.getByRole("button");
     await accept.focus();
@@ -101,12 +85,7 @@ describe("a list in another order", () => {
         "policy.max": "integer",
       },
     });
-    expect(await shown.attributes("tbody.row", "data-path")).toEqual([
-      "env",
-      "policy.Statement[0].Effect",
-      "policy.Statement[0].Action",
-      "policy.max",
-    ]);
+    expect(await shown.attributes("tbody.row", "data-path")).toEqual(paths);
     await expect.poll(focused).toBe("policy.Statement[0].Effect");
   });
 

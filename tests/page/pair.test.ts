@@ -155,7 +155,7 @@ describe("the editors", () => {
     await shown.compare(...PAIR);
     await expect
       .poll(() => shown.marks("old"))
-      .toEqual(['calm: "n": "6",', 'change: "size": 1,', 'change: "gone": [', "change: 1", "change: ]"]);
+      .toEqual(['calm: "n": "6",', 'change: "size": 1,', 'ignored: "gone": [', "ignored: 1", "ignored: ]"]);
     expect(await shown.marks("new")).toEqual(['change: "size": 2,', 'calm: "n": 6']);
     await shown.after(() => button("The service sets it").click());
     expect(await shown.marks("old", ".ignored")).toHaveLength(3);
@@ -222,12 +222,12 @@ describe("the layout", () => {
     await context.close();
   });
 
-  test("the first Tab stop goes to the first difference", async () => {
+  test("the first Tab stop goes to the verdict", async () => {
     const context = await site.context();
     const { page } = await site.page(context);
     await page.keyboard.press("Tab");
     await page.keyboard.press("Enter");
-    await page.locator("tbody.row:first-of-type > tr:focus").waitFor();
+    await page.locator(".verdict:focus").waitFor();
     await context.close();
   });
 
@@ -322,11 +322,9 @@ describe("the verdict", () => {
 });
 
 describe("a list row", () => {
-  test("shows both values of a short list and opens its positions", async () => {
+  test("shows both values of a short list", async () => {
     await shown.compare('{"a": [1, 2]}', '{"a": [2, 1]}');
-    expect(await texts(".value")).toEqual(["[1, 2]", "[2, 1]"]);
-    await button("Show 2 positions in a").click();
-    await expect.poll(() => texts(".path")).toEqual(["a", "a[0]", "a[1]"]);
+    expect(await shown.rows()).toEqual(["a | [1, 2] | [2, 1] | Order differs"]);
   });
 
   test("is summarized if only the new list is long", async () => {

@@ -29,23 +29,28 @@ describe("an expanded row shows the compared values", () => {
     { name: "x", v: 1 },
     { name: "y", v },
   ];
-  test.each<[name: string, old: unknown, now: unknown, rule: string, keywords: string[], inner: string[]]>([
-    ["a rule that resolves it", "604800000", 604800000, "number", ["number"], []],
-    ["a suggested rule", "604800000", 604800000, "", ["integer"], []],
-    ["a rule that leaves a difference", "Blue ", "red", "case-insensitive", ["case-insensitive"], []],
-    ["no rule", 1, 2, "", [], []],
-    ["embedded JSON", policy("Deny", 2), policy("Allow"), "", ["json"], ["a.Statement[0].Effect"]],
-    ["embedded YAML", "size: 1\nname: x\n", "name: x\nsize: 2\n", "", ["yaml"], ["a.size"]],
-    ["a reordered list", ["x", "y", "z"], ["z", "y", "x"], "", ["set"], []],
-    ["items matched by name", items(2), items(3).reverse(), "", ["keyed"], ['a[name="y"].v']],
-    ["a long string", `${LONG}end`, `${LONG}END`, "", ["case-insensitive"], []],
-    ["line endings", "x\r\ny", "x\ny", "", ["line-endings"], []],
-  ])("%s", async (_name, old, now, rule, keywords, inner) => {
+  test.each<[name: string, old: unknown, now: unknown, rule: string, keywords: string[], path?: string]>([
+    ["a rule that resolves it", "604800000", 604800000, "number", ["number"]],
+    ["a suggested rule", "604800000", 604800000, "", ["integer"]],
+    ["a rule that leaves a difference", "Blue ", "red", "case-insensitive", ["case-insensitive"]],
+    ["no rule", 1, 2, "", []],
+    ["embedded JSON", policy("Deny", 2), policy("Allow"), "", ["json"], "a.Statement[0].Effect"],
+    ["embedded YAML", "size: 1\nname: x\n", "name: x\nsize: 2\n", "", ["yaml"]],
+    ["a reordered list", ["x", "y", "z"], ["z", "y", "x"], "", ["set"]],
+    ["items matched by name", items(2), items(3).reverse(), "", ["keyed"], "a[0].v"],
+    ["a long string", `${LONG}end`, `${LONG}END`, "", ["case-insensitive"]],
+    ["line endings", "x\r\ny", "x\ny", "", ["line-endings"]],
+  ])("%s", async (_name, old, now, rule, keywords, path = "a") => {
     await compare({ a: old }, { a: now }, rule === "" ? {} : { "*": { a: rule } });
+    await look(path);
+    expect(await inside(path).locator(".keyword b code").allInnerTexts()).toEqual(keywords);
+    expect(await inside(path).locator("> :not(.keyword, .inner)").allInnerTexts()).toMatchSnapshot();
+  });
+
+  test("and the differences inside them that have no row", async () => {
+    await compare({ a: "size: 1\nname: x\n" }, { a: "name: x\nsize: 2\n" });
     await look("a");
-    expect(await inside("a").locator(".keyword b code").allInnerTexts()).toEqual(keywords);
-    expect(await shown.attributes(".inner li", "data-inner-path")).toEqual(expect.arrayContaining(inner));
-    expect(await inside("a").locator("> :not(.keyword, .inner)").allInnerTexts()).toMatchSnapshot();
+    expect(await shown.attributes(".inner li", "data-inner-path")).toContain("a.size");
   });
 });
 
@@ -93,7 +98,7 @@ describe("a row expands", () => {
       { a: policy("Deny", 2), b: ["x", "y"], same: 1 },
       { a: policy("Allow"), b: ["y", "x"], same: 1 },
     );
-    await look("a");
+    await look("a.Statement[0].Effect");
     await look("b");
     await shown.page.locator("#unlisted-unchanged").click();
     await shown.page.locator(".unlisted li").first().waitFor();
@@ -174,6 +179,9 @@ test.each([
     a: JSON.stringify({ Version: "2012-10-17", Statement: [{ Effect: "Allow", Action, Resource: "*" }] }),
   });
   await compare(side(["s3:GetObject", "s3:PutObject"]), side(actions));
-  await look("a");
-  expect(new Set(await inside("a").locator(".inner .badge").allTextContents())).toEqual(new Set([label]));
+  await shown.page.locator("button.class").first().click();
+  await shown.page.locator(".row-detail").waitFor();
+  expect(new Set(await shown.page.locator(".row .class, .inner .badge").allTextContents())).toEqual(
+    new Set([label]),
+  );
 });

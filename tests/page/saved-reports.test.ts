@@ -83,12 +83,7 @@ describe("a pair", () => {
     expect(await shown.page.locator("tbody.row").count()).toBe(500);
     await shown.page.getByRole("button", { name: "Show 121 more" }).click();
     await shown.row("k619").waitFor();
-    await shown
-      .row("list")
-      .getByRole("button", { name: /Show \d positions/ })
-      .click();
-    await shown.row("list[0]").waitFor();
-    expect(await shown.page.locator("tbody.row").count()).toBe(624);
+    expect(await shown.page.locator("tbody.row").count()).toBe(621);
   });
 
   test("unfolds a long value", async () => {

@@ -53,7 +53,7 @@ export function shortcutsOf(app: App): Shortcut[] {
 
 /** In a plan, opens the row that has the focus, or else the first. */
 async function openFocusedResource({ analysis, navigation, plan }: App): Promise<void> {
-  if (!analysis.result?.plan || navigation.focusedPath !== undefined) return;
+  if (!analysis.result?.plan || navigation.focusedRow !== undefined) return;
 
   if (navigation.focusedResource === undefined) navigation.stepResource(1);
   if (navigation.focusedResource !== undefined) await plan.goTo(navigation.focusedResource);
@@ -77,20 +77,22 @@ export async function showHelp({ navigation }: App): Promise<void> {
 }
 
 function followLink(app: App): void {
-  const { focused, linkedPath } = app.navigation;
+  const { focused, linkedRow } = app.navigation;
   if (editorAt(focused) === undefined) withFocusedRow(app, (row) => showInEditor(app, row));
-  else if (linkedPath !== undefined) void app.navigation.toRow(linkedPath);
+  else if (linkedRow !== undefined) void app.navigation.toRow(linkedRow);
 }
 
 function withFocusedRow(
   { navigation, announcer, plan, rules }: App,
   action: (row: Row, editor: RuleEditor) => unknown,
 ): void {
-  const path = navigation.focusedPath;
+  const key = navigation.focusedRow;
   const editor = plan.focused?.editor ?? rules;
-  const row = editor.context.table.detail?.rows.items.find((row) => row.path === path);
+  const { detail } = editor.context.table;
+  const tables = detail ? [detail, ...detail.objects] : [];
+  const row = tables.flatMap(({ rows }) => rows.items).find((row) => row.key === key);
 
   if (row !== undefined) action(row, editor);
-  else if (path === undefined) announcer.announce("No row is focused. Press j to go to the first row.");
+  else if (key === undefined) announcer.announce("No row is focused. Press j to go to the first row.");
   else announcer.announce("Only the notation differs: this row has no details and needs no rule.");
 }

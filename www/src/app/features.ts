@@ -30,12 +30,13 @@ export function createApp(host: Context["host"]): App {
     (result) => onResult(app, result),
     () => app.announcer.withdrawResult(),
   );
-  const context = {
+  const context: Context = {
     host,
     analysis,
     table: analysis,
     navigation: new Navigation(host),
     announcer: new Announcer(host),
+    openEditors: () => app.input.setOpen("documents", true),
   };
   const rules = new RulesController(context);
   const share = new ShareController(context);

@@ -28,8 +28,16 @@ export interface ComputedEdit {
   notComputed: readonly string[];
 }
 
+/** Replaces the keywords of some families in the rule for one path. */
+export interface KeywordEdit {
+  path: string;
+  keywords: readonly string[];
+  families: readonly Family[];
+}
+
 export type RuleEdit =
-  | { path: string; keywords: readonly string[]; families: readonly Family[] }
+  | KeywordEdit
+  | { together: readonly KeywordEdit[] }
   | ComputedEdit
   | { suggestions: readonly Suggestion[] }
   | { ruleSets: readonly string[]; types: readonly string[] | undefined };
@@ -60,6 +68,8 @@ function sectionFor({ type, address }: RuleTarget, types: readonly string[]): st
 
 export function editRules(text: string, target: RuleTarget, edit: RuleEdit): string {
   if ("ruleSets" in edit) return mergeRules(text, edit.ruleSets, edit.types);
+  if ("together" in edit) return edit.together.reduce((rules, each) => editRules(rules, target, each), text);
+
   const { section } = parseRules(text, target);
   if ("path" in edit) return setWords(text, section, edit.path, edit.keywords, edit.families);
   if ("computed" in edit) {

@@ -15,15 +15,16 @@ const MAX_ITEMS = 200;
 /** For a group, `canonical` and `text` describe only its first finding, so they are dropped. */
 export function rowDetail(
   { canonical, text, inner, alignment, keywords = [] }: FindingDetail,
-  isGroup: boolean,
+  isOfGroup: boolean,
 ): RowDetail {
   const start = (text: string | null) => (text === null ? null : startOf(text, MAX_TEXT_LENGTH));
   const moved = (alignment ?? []).filter((item) => item.old !== item.new);
-  const forms = isGroup ? null : canonical;
+  const forms = isOfGroup ? null : canonical;
   return {
+    isOfGroup,
     keywords,
     canonical: forms && { old: start(forms.old), new: start(forms.new), isSame: forms.old === forms.new },
-    text: truncate(isGroup ? [] : (text ?? []), MAX_ITEMS, shorten),
+    text: truncate(isOfGroup ? [] : (text ?? []), MAX_ITEMS, shorten),
     inner: truncate(inner, MAX_ITEMS, findingRow),
     moved: truncate(moved, MAX_ITEMS, (item) => item),
     unmoved: (alignment?.length ?? 0) - moved.length,

@@ -2,6 +2,7 @@
 
 import { html } from "lit";
 import { live } from "lit/directives/live.js";
+import type { KeywordEdit } from "../engine/rule-edits.js";
 import { inputValue } from "../ui/fields.js";
 import type { View } from "../ui/text.js";
 import type { RuleEditor } from "./controller.js";
@@ -11,13 +12,13 @@ const isMatching = (keyword: string): boolean => /^(?:keyed\(|set$)/.test(keywor
 /** A key that is not a plain word is quoted. */
 const keyedBy = (key: string): string => `keyed(${/^[A-Za-z_]\w*$/.test(key) ? key : JSON.stringify(key)})`;
 
-export const matchBy = (rules: RuleEditor, list: string, key: string): Promise<void> =>
-  setMatching(rules, list, keyedBy(key));
+export const matchingBy = (rules: RuleEditor, list: string, key: string): KeywordEdit =>
+  matchingEdit(rules, list, keyedBy(key));
 
 /** An empty keyword matches by position. Other normalizers of the list stay. */
-function setMatching(rules: RuleEditor, path: string, keyword: string): Promise<void> {
+function matchingEdit(rules: RuleEditor, path: string, keyword: string): KeywordEdit {
   const others = rules.keywordsAt(path, "equality").filter((each) => !isMatching(each));
-  return rules.edit({ path, families: ["equality"], keywords: [...others, keyword].filter(Boolean) });
+  return { path, families: ["equality"], keywords: [...others, keyword].filter(Boolean) };
 }
 
 /** `keys` are the members that could identify an element. */
@@ -30,7 +31,7 @@ export function matchingSelect(rules: RuleEditor, path: string, keys: readonly s
 
   return html`<label class="matching">matched by
     <select aria-label="Match the elements of ${path} by" ?disabled=${!rules.canEdit}
-      @change=${(event: Event) => setMatching(rules, path, inputValue(event))}>
+      @change=${(event: Event) => rules.edit(matchingEdit(rules, path, inputValue(event)))}>
       ${[...choices].map(([value, name]) => html`<option value=${value} .selected=${live(value === current)}>${name}</option>`)}
     </select>
   </label>`;

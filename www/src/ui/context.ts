@@ -13,4 +13,6 @@ export interface Context {
   table: TableState;
   navigation: Navigation;
   announcer: Announcer;
+  /** Expands the editors of two documents, if they are collapsed. */
+  openEditors(): void;
 }

@@ -7,9 +7,9 @@ const ROWS = "tbody.row > tr[tabindex]";
 const RESOURCES = ".resource:not([hidden]) > summary, [data-member]:not([hidden] *)";
 
 export class Navigation implements ReactiveController {
-  /** The row that is highlighted together with its lines in the editors. */
-  linkedPath: string | undefined;
-  #pathBeforeUpdate: string | undefined;
+  /** The key of the row that is highlighted together with its lines in the editors. */
+  linkedRow: string | undefined;
+  #rowBeforeUpdate: string | undefined;
   #resourceBeforeUpdate: number | undefined;
 
   constructor(private readonly host: LitElement) {
@@ -17,14 +17,14 @@ export class Navigation implements ReactiveController {
   }
 
   hostUpdate(): void {
-    this.#pathBeforeUpdate = this.focusedPath;
+    this.#rowBeforeUpdate = this.focusedRow;
     this.#resourceBeforeUpdate = this.focusedResource;
   }
 
   /** If an update removes the focused row or button, the row that replaces it gets the focus. */
   hostUpdated(): void {
-    if (this.#pathBeforeUpdate !== undefined && this.focused === null)
-      void this.toRow(this.#pathBeforeUpdate, this.#resourceBeforeUpdate);
+    if (this.#rowBeforeUpdate !== undefined && this.focused === null)
+      void this.toRow(this.#rowBeforeUpdate, this.#resourceBeforeUpdate);
 
     // A filter has hidden the row that has the focus.
     if (this.focused?.closest("#list [hidden]")) focus(this.#all("#list")[0]);
@@ -34,8 +34,8 @@ export class Navigation implements ReactiveController {
     return this.host.shadowRoot?.activeElement ?? null;
   }
 
-  get focusedPath(): string | undefined {
-    return pathOf(this.focused);
+  get focusedRow(): string | undefined {
+    return keyOf(this.focused);
   }
 
   /** The ID of the plan's resource that has the focus. */
@@ -46,9 +46,9 @@ export class Navigation implements ReactiveController {
     return id ? Number(id) : undefined;
   }
 
-  link(path: string | undefined): void {
-    if (path !== this.linkedPath) this.host.requestUpdate();
-    this.linkedPath = path;
+  link(key: string | undefined): void {
+    if (key !== this.linkedRow) this.host.requestUpdate();
+    this.linkedRow = key;
   }
 
   /** Finds an element after rendering any pending changes. */
@@ -68,11 +68,11 @@ export class Navigation implements ReactiveController {
     if (this.focused === null) focus(element);
   }
 
-  /** Focuses the row of a path, or else the first row inside that path. */
-  async toRow(path: string, resource?: number | null): Promise<void> {
+  /** Focuses the row with this key, or else the first row inside its value. */
+  async toRow(key: string, resource?: number | null): Promise<void> {
     await this.host.updateComplete;
     const rows = this.#all(inResource(resource, ROWS));
-    const row = rows.find((row) => pathOf(row) === path) ?? rows.find((row) => pathOf(row)?.startsWith(path));
+    const row = rows.find((row) => keyOf(row) === key) ?? rows.find((row) => keyOf(row)?.startsWith(key));
     row?.closest("details")?.setAttribute("open", "");
     focus(row);
   }
@@ -122,7 +122,7 @@ export class Navigation implements ReactiveController {
 export const inResource = (id: number | null | undefined, selector: string): string =>
   id == null ? selector : `.resource[data-id="${id}"] ${selector}`;
 
-const pathOf = (element: Element | null) => element?.closest("tbody")?.getAttribute("data-path") ?? undefined;
+const keyOf = (element: Element | null) => element?.closest("tbody")?.getAttribute("data-row") ?? undefined;
 
 function focus(element: HTMLElement | null | undefined): void {
   element?.focus();

@@ -1,0 +1,52 @@
+// The fields of a table row that depend on whether it belongs to a plan or to two documents.
+
+import { conclusionOf, possiblyFilledIn, possiblyWriteOnly } from "#package/model/conclusion.js";
+import { isServerSet } from "#package/model/differences.js";
+import { isOmitted } from "#package/model/labels.js";
+import type { Resource } from "#package/model/report.js";
+import { rowsOf } from "#package/model/rows.js";
+import { hasDiagnosis } from "#package/view/values/attribute.js";
+import { foldedRows } from "#package/view/values/attributes.js";
+import { displayPath } from "#package/view/values/json-format.js";
+import type { Line } from "./lines.js";
+import { nestingOf } from "./nesting.js";
+import type { Row } from "./types.js";
+
+type RowPlacer = (line: Line) => Partial<Row>;
+
+/** A row forces replacement as `planned`, whatever the rules say. It is collapsed if the closed row hides it. */
+export function placeInPlan(resource: Resource, planned: Resource): RowPlacer {
+  const withoutRules = planned === resource ? [] : rowsOf(planned);
+  const causes = withoutRules.filter(({ forcesReplace }) => forcesReplace);
+  const labels = new Set(withoutRules.map(({ label }) => label));
+  const forcing = new Set(causes.map(({ label }) => label));
+  // A rule can turn the rows inside a list or string into one row for all of it.
+  const forcingOwners = new Set(causes.map(({ within }) => within));
+  const shown = new Set(foldedRows(resource, {}, { limit: Infinity }).shown);
+
+  return ({ row }) => ({
+    forcesReplace: labels.has(row.label)
+      ? forcing.has(row.label)
+      : forcingOwners.has(row.path) || row.forcesReplace,
+    collapsed: !shown.has(row),
+    isOrdinary: !hasDiagnosis(row) && !isOmitted(row),
+  });
+}
+
+export function placeInPair(resource: Resource): RowPlacer {
+  const conclusion = conclusionOf(resource);
+  const onlyInNew = possiblyWriteOnly(conclusion);
+  const nullInNew = possiblyFilledIn(conclusion);
+
+  return ({ row, source, effect, isEngineKey = false, isMoot = false }) => ({
+    nesting: nestingOf(displayPath(row.label)),
+    isOnlyInNew: onlyInNew.has(row.path),
+    isNullInNew: nullInNew.has(row.path),
+    embeddedIn: row.embeddedIn,
+    forcesAsPart: row.effect?.isOfWhole === true,
+    isEngineKey,
+    collapsed: isServerSet(source),
+    isMoot,
+    effect,
+  });
+}
