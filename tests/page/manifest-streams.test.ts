@@ -17,6 +17,7 @@ test("the gravest object comes first, and whatever is folded can be opened", asy
   expect(await page.locator(".pair").getByText("metadata.labels.chart").count()).toBe(1);
   expect(await page.getByRole("button", { name: /^Try the/ }).count()).toBe(0);
   expect(await page.locator("[data-code=many-resources]").count()).toBe(0);
+  expect(await page.locator(".overview .verdict.destroy").count()).toBe(1);
 
   await page.getByText("In 3 objects").click();
   await page.getByText("ServiceAccount ferry").waitFor();
@@ -33,3 +34,46 @@ test("reordered objects are no change", async () => {
 
   expect(await shown.title()).toBe("No changes in 2 objects");
 });
+
+const SERVICE = { apiVersion: "v1", kind: "Service", metadata: { name: "ferry" } };
+const streamWith = (object: object) => JSON.stringify([SERVICE, object]);
+
+test("the details of a schema are counted, and displace no other row", async () => {
+  const shown = await site.page();
+  const definition = (properties: object) => ({
+    apiVersion: "apiextensions.k8s.io/v1",
+    kind: "CustomResourceDefinition",
+    metadata: { name: "boats.example.com" },
+    spec: { versions: [{ name: "v1", schema: { openAPIV3Schema: { properties } } }] },
+  });
+  const added = Object.fromEntries(
+    Array.from({ length: 510 }, (_, at) => [`field${at}`, { type: "string" }]),
+  );
+  await shown.compare(
+    streamWith(definition({ size: { type: "integer" } })),
+    streamWith(definition({ ...added, size: { type: "integer", maximum: 9 } })),
+  );
+
+  const paths = () => shown.attributes("tbody.row", "data-path");
+  expect(await paths()).toEqual([expect.stringMatching(/size\.maximum$/)]);
+  expect(await shown.page.locator(".overview .destroy, .more-rows").count()).toBe(0);
+
+  await shown.page.locator("summary", { hasText: "510 new fields" }).click();
+  await shown.page.locator(".more-rows").click();
+  await expect.poll(paths).toHaveLength(511);
+});
+
+test.each([
+  { lines: 1, isVisible: true },
+  { lines: 200, isVisible: false },
+])(
+  "the values of an added object with $lines lines are visible: $isVisible",
+  async ({ lines, isVisible }) => {
+    const shown = await site.page();
+    const config = { ...SERVICE, kind: "ConfigMap", data: { timetable: "at noon\n".repeat(lines) } };
+    await shown.compare(JSON.stringify([SERVICE]), streamWith(config));
+
+    expect(await shown.page.locator(".object-values").isVisible()).toBe(isVisible);
+    expect(await shown.page.getByText(/^Added values: \d+$/).isVisible()).toBe(!isVisible);
+  },
+);

@@ -4,13 +4,14 @@
 //   env[name="WORKERS"].value   "4"  "8"   Changed
 //   env                                    Order differs
 
-import type { DiffRow, Finding, Group } from "#package/generated/types.js";
+import type { Finding, Group } from "#package/generated/types.js";
 import { conclusionOf, engineKeys } from "#package/model/conclusion.js";
 import { differencesOf, displayRank } from "#package/model/differences.js";
 import type { Resource } from "#package/model/report.js";
 import { rowsByDifference, rowsOf } from "#package/model/rows.js";
 import { rowEffects } from "#package/view/pair/row-effects.js";
 import { type PairRow, pairDiff } from "#package/view/pair/rows.js";
+import type { ObjectLayout } from "#package/view/pair/stream.js";
 import type { KeyEffect } from "#package/view/pair/verdicts.js";
 import { shownDiagnosis } from "#package/view/values/attribute.js";
 import { byGravity, diagnosisRank } from "./order.js";
@@ -20,25 +21,29 @@ export interface Line extends Omit<PairRow, "open"> {
   /** Only for two documents. */
   effect?: KeyEffect;
   isEngineKey?: boolean;
+  isSchemaDetail?: boolean;
 }
 
 export function planLines(resource: Resource): Line[] {
   const assigned = [...rowsByDifference(rowsOf(resource), differencesOf(resource))];
   const rows = assigned.flatMap(([source, own]) => own.map((row) => ({ row, source })));
-  return withKeys(rows).sort((a, b) => displayRank(a.row) - displayRank(b.row) || diagnosisRank(a.row) - diagnosisRank(b.row));
+  return withKeys(rows).sort(
+    (a, b) => displayRank(a.row) - displayRank(b.row) || diagnosisRank(a.row) - diagnosisRank(b.row),
+  );
 }
 
-/** Omits the open keys, which the question lists, and the rows that several objects have `folded`. */
-export function pairLines(resource: Resource, folded: ReadonlySet<DiffRow>): Line[] {
+/** Omits the open keys, which the question lists, and the rows that the `layout` prints once for several objects. */
+export function pairLines(resource: Resource, layout: ObjectLayout | undefined): Line[] {
   const effectOf = rowEffects(resource);
   const ofEngine = engineKeys(conclusionOf(resource));
-  const settled = pairDiff(resource).rows.filter(({ row, open }) => !open && !folded.has(row));
+  const settled = pairDiff(resource).rows.filter(({ row, open }) => !open && !layout?.foldedRows.has(row));
 
   return withKeys(settled)
     .map((line) => ({
       ...line,
       effect: effectOf(line.row),
       isEngineKey: ofEngine.has(line.row.path),
+      isSchemaDetail: layout?.schemaDetails.has(line.row) === true,
       reallyChanges: shownDiagnosis(line.row).reallyChanges,
     }))
     .sort(byGravity);

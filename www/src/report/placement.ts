@@ -38,7 +38,7 @@ export function placeInPair(resource: Resource): RowPlacer {
   const onlyInNew = possiblyWriteOnly(conclusion);
   const nullInNew = possiblyFilledIn(conclusion);
 
-  return ({ row, source, effect, isEngineKey = false, isMoot = false }) => ({
+  return ({ row, source, effect, isEngineKey = false, isMoot = false, isSchemaDetail = false }) => ({
     nesting: nestingOf(displayPath(row.label)),
     isOnlyInNew: onlyInNew.has(row.path),
     isNullInNew: nullInNew.has(row.path),
@@ -47,6 +47,7 @@ export function placeInPair(resource: Resource): RowPlacer {
     isEngineKey,
     collapsed: isServerSet(source),
     isMoot,
+    isSchemaDetail,
     effect,
   });
 }
