@@ -24,7 +24,7 @@ export const toMarkdown: typeof api.toMarkdown = (report, options) => {
  * @param options The options, or only the line width.
  */
 export const toText: typeof api.toText = (subject, options) => {
-  checkOutputOptions(options);
+  checkOutputOptions(options, { printsTitle: false });
   const isResource = "address" in Object(subject);
   return api.toText(isResource ? migrateResource(subject as Resource) : loadReport(subject), options);
 };

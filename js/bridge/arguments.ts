@@ -4,6 +4,11 @@ export function checkString(value: unknown, name: string): void {
   if (typeof value !== "string") throw new TypeError(`${name} must be a string`);
 }
 
+/** Checks the name of an object's member. A number stands for its digits. */
+export function checkKey(value: unknown, name: string): void {
+  if (!Number.isFinite(value)) checkString(value, name);
+}
+
 /** Their contents are not properties, so they would be read as an empty object. */
 const CONTAINER = /^\[object (?:Promise|Map|Set)\]$/;
 
@@ -13,13 +18,19 @@ export function checkObject(value: unknown, name: string): void {
     throw new TypeError(`${name} must be an object`);
 }
 
-/** Checks the options of a renderer. A number stands for its width or limit, and `condition && options` can be false. */
-export function checkOutputOptions(options: unknown): void {
-  if (options === undefined || options === false || typeof options === "number") return;
+/**
+ * Checks the options of a renderer. A number stands for its width or limit, and `condition && options` can be
+ * falsy. The renderers cannot read null, neither as the options nor as a title that they print.
+ */
+export function checkOutputOptions(options: unknown, { printsTitle = true } = {}): void {
+  const isOmitted = !options && options !== null;
+  if (isOmitted || typeof options === "number") return;
   checkObject(options, "options");
 
   const { title, limit, columns } = options as Record<string, unknown>;
-  if (title !== undefined) checkString(title, "title");
+  const hasTitle = printsTitle ? title !== undefined : Boolean(title);
+  if (hasTitle) checkString(title, "title");
+
   for (const [name, size] of Object.entries({ limit, columns })) {
     const isNumeric = typeof size === "number" || !Number.isNaN(Number(size ?? 0));
     if (!isNumeric) throw new TypeError(`${name} must be a number`);
@@ -39,9 +50,12 @@ export function checkedStringList(list: Iterable<string>, name: string): string[
   return items;
 }
 
-/** Checks an optional filter of resource types. */
-export const checkedTypes = (types: Iterable<string> | null = null): string[] | undefined =>
-  types === null ? undefined : checkedStringList(types, "types");
+/** Also accepts null and undefined elements, for a caller that ignores them. */
+export function checkedOptionalStrings(list: Iterable<string>, name: string): (string | null | undefined)[] {
+  const items = checkedList(list, name);
+  for (const [index, item] of items.entries()) checkString(item ?? "", `${name}[${index}]`);
+  return items;
+}
 
 /** Checks an ID or an offset. Its digits are accepted too, as `Object.keys` or an HTML attribute gives them. */
 export function checkedInteger(value: unknown, name: string): number {

@@ -4,7 +4,7 @@ import { CATALOGUE } from "../generated/catalogue.js";
 import type { Diagnostic, Family, WordDescription } from "../generated/types.js";
 import type { JsonInput, RuleSet } from "../model/options.js";
 import { decodeText } from "../text/decode.js";
-import { checkedList, checkedStringList, checkedTypes, checkString } from "./arguments.js";
+import { checkedList, checkedOptionalStrings, checkedStringList, checkKey } from "./arguments.js";
 import { type EncodedDocument, encoded } from "./documents.js";
 import { buffer, call } from "./module.js";
 import { unknownName } from "./options.js";
@@ -72,9 +72,9 @@ export function setWords(
   families: readonly Family[] = [],
 ): string {
   const text = encoded(rules, "rules");
-  checkString(type, "type");
-  checkString(path, "path");
-  const keywords = typeof words === "string" ? [words] : checkedStringList(words, "words");
+  checkKey(type, "type");
+  checkKey(path, "path");
+  const keywords = typeof words === "string" ? [words] : checkedOptionalStrings(words, "words");
 
   const replaced = checkedStringList(families, "families");
   const unknown = replaced.find((family) => !FAMILIES.includes(family));
@@ -94,7 +94,8 @@ export function setWords(
  * // '{"topic": {"name": ["trim", "immutable"]}}'
  * ```
  *
- * @throws TypeError if an argument has the wrong type, or one of `others` is unreadable.
+ * @throws TypeError if an argument has the wrong type, or one of `others` is unreadable. One without rules, such
+ * as a file of comments, adds nothing.
  */
 export function mergeRules(
   rules: RuleSet | string | Uint8Array,
@@ -103,7 +104,7 @@ export function mergeRules(
 ): string {
   const text = encoded(rules, "rules");
   const texts = checkedList(others, "others").map((other, index) => encoded(other, `others[${index}]`));
-  const wanted = checkedTypes(types);
+  const wanted = types === undefined || types === null ? undefined : checkedStringList(types, "types");
 
   const merged = call(
     (module) => module.mergeRules(buffer(text), Uint32Array.from(texts, buffer), wanted) as MergeResult,

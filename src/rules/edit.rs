@@ -69,12 +69,30 @@ pub fn merged(
 
     let mut readable = Vec::new();
     for (index, other) in others.into_iter().enumerate() {
-        match RuleSetText::read(other) {
+        match RuleSetText::read(other.clone()) {
             Some(other) if other.has_only_words(is_wanted) => readable.push(other),
+            None if has_no_rules(other) => {}
             _ => return Err(index),
         }
     }
     Ok(edited(text, &readable, is_wanted, appended))
+}
+
+/// Whether a text has nothing to merge: only comments, an empty value, or types without rules.
+fn has_no_rules(text: Vec<u8>) -> bool {
+    // Comments alone are not a document in any syntax.
+    let completed = [&text[..], b"\n{}"].concat();
+    let read = |text| syntax::read(text, Limits::default()).ok();
+    let Some(document) = read(text).or_else(|| read(completed)) else { return false };
+
+    let is_empty = |node| match document.kind(node) {
+        NodeKind::Map | NodeKind::List => document.len(node) == 0,
+        kind => kind == NodeKind::Null,
+    };
+    match document.kind(document.root()) {
+        NodeKind::Map => sections(&document).all(|section| is_empty(section.value)),
+        _ => is_empty(document.root()),
+    }
 }
 
 /// Replaces the keywords of `families`, at the position of the first one.
@@ -229,10 +247,11 @@ impl RuleSetText {
             .flat_map(|section| self.document.members(section.value).map(move |rule| (section, rule)))
     }
 
-    /// Whether each rule of the wanted types is a string or a list of strings.
+    /// Whether each rule of the wanted types is a string or a list of strings. Null stands for no keyword.
     fn has_only_words(&self, is_wanted: impl Fn(&str) -> bool) -> bool {
         let mut wanted = self.rules().filter(|(section, _)| is_wanted(&self.document.str(section.key)));
-        wanted.all(|(_, rule)| self.word_nodes(rule).len() == self.items(rule).len())
+        let is_word = |item| matches!(self.document.kind(item), NodeKind::String | NodeKind::Null);
+        wanted.all(|(_, rule)| self.items(rule).into_iter().all(is_word))
     }
 
     /// The elements of a rule's list, or else its only value.

@@ -1,6 +1,6 @@
 // Turns the schema table into rules for comparing the properties of one resource.
 
-import { checkedTypes } from "../../bridge/arguments.js";
+import { checkedOptionalStrings } from "../../bridge/arguments.js";
 import type { RuleSet } from "../../model/options.js";
 
 /**
@@ -16,8 +16,8 @@ import type { RuleSet } from "../../model/options.js";
  * @param types The types to include; all by default. Types that the table lacks get no rules.
  */
 export function cloudFormationRules(schemas: string, types?: readonly string[]): RuleSet {
-  const names = checkedTypes(types);
-  const wanted = names && new Set(names);
+  const wantsAll = types === undefined || types === null;
+  const wanted = wantsAll ? undefined : new Set(checkedOptionalStrings(types, "types"));
   const rules: Record<string, Record<string, "immutable">> = {};
   for (const line of checkedSchemas(schemas).split("\n")) {
     const [type, createOnly, conditional] = line.split("|");

@@ -24,13 +24,13 @@ const CALLS: [string, unknown[], (wrong: never) => unknown][] = [
   ["setWords: words", [...NO_STRING, [1]], (wrong) => api.setWords(rules, "*", "name", wrong)],
   ["setWords: families", [...NO_LIST, ["costs"]], (wrong) => api.setWords(rules, "*", "name", [], wrong)],
   ["readRules", [...NO_DOCUMENT, new Array(1)], api.readRules],
-  ["cloudFormationRules", NO_LIST, (wrong) => api.cloudFormationRules(schemas, wrong)],
+  ["cloudFormationRules", ["name", 1, {}, [1]], (wrong) => api.cloudFormationRules(schemas, wrong)],
   ["resourceTypes", [...NO_STRING, { schemas, tables: null }], api.resourceTypes],
   ["reviewStacks", NO_LIST, api.reviewStacks],
   ["compare", NO_OPTIONS, (wrong) => api.compare({}, {}, wrong)],
   ["gate", NO_OPTIONS, (wrong) => api.gate(wrong, { failOn: ["replace"] })],
   ["toText", [...NO_OPTIONS, { columns: "wide" }], (wrong) => api.toText(pair(), wrong)],
-  ["toMarkdown", [...NO_OPTIONS, { limit: "none" }], (wrong) => api.toMarkdown(pair(), wrong)],
+  ["toMarkdown", [...NO_OPTIONS, { limit: "none" }, { title: 1 }], (wrong) => api.toMarkdown(pair(), wrong)],
   ["fromFragment", NO_STRING, api.fromFragment],
   ["dependents", [...NO_ID, undefined], (wrong) => plan().dependents(wrong)],
   ["detail", [...NO_ID, undefined], (wrong) => pair().detail(wrong)],
@@ -48,4 +48,33 @@ test("an ID's digits, a set of types and a single keyword are accepted", () => {
   expect(pair().detail("0" as never)).toEqual(pair().detail(0));
   expect(JSON.parse(api.mergeRules("{}", [rules], new Set(["*"]) as never))).toEqual(rules);
   expect(JSON.parse(api.setWords("{}", "*", "name", "immutable" as never))).toEqual(rules);
+});
+
+const QUEUE = "AWS::SQS::Queue";
+
+/** Each has the plain form of an argument, and other forms that lose no value. */
+const EQUIVALENT: [string, unknown, unknown[], (value: never) => unknown][] = [
+  ["toText", {}, ["", false, { title: null }], (value) => api.toText(pair(), value)],
+  ["toMarkdown", {}, ["", false, { title: undefined }], (value) => api.toMarkdown(pair(), value)],
+  ["setWords: path", "0", [0], (value) => api.setWords(rules, "*", value, ["set"])],
+  [
+    "setWords: words",
+    ["set"],
+    [
+      ["set", null],
+      [undefined, "set"],
+    ],
+    (value) => api.setWords(rules, "*", "tags", value),
+  ],
+  ["mergeRules: types", undefined, [null], (value) => api.mergeRules("{}", [rules], value)],
+  [
+    "cloudFormationRules",
+    [QUEUE],
+    [null, [QUEUE, undefined, null]],
+    (value) => api.cloudFormationRules(schemas, value),
+  ],
+];
+
+test.each(EQUIVALENT)("%s accepts other forms of %j", (_, plain, others, run) => {
+  for (const other of others) expect(run(other as never)).toEqual(run(plain as never));
 });

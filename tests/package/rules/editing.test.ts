@@ -26,7 +26,9 @@ describe.each([
 
 test.each([
   '{"topic": {"name": "immu',
-  "[]",
+  '["immutable"]',
+  "# rules\nimmutable",
+  "queue:\ntopic:\n  name: immutable",
   '{"name": "immutable"}',
   '{"topic": {"disk": {"zone": "immutable"}}}',
   '{"topic": {"name": ["trim", ["immutable"]]}}',
@@ -34,6 +36,20 @@ test.each([
   expect(() => mergeRules("{}", [rules, other])).toThrow(
     /^others\[1\] is not a valid rule set: (?!undefined)/,
   );
+});
+
+test.each([
+  "# none yet\n",
+  "\ufeff# none yet\r\n",
+  "// none yet",
+  "/* none\nyet */",
+  "---\n# topic:\n",
+  "topic:\n  # size: integer\n",
+  "null",
+  "[]",
+  '{"topic": {"size": null, "name": ["immutable", null]}}',
+])("merging %j adds nothing", (other) => {
+  expect(mergeRules(text, [other])).toBe(text);
 });
 
 test("a malformed rule of an unwanted type does not matter", () => {
