@@ -42,10 +42,10 @@ export const OWNERS = {
   Unreturned: ({ properties }) => ({
     text: `Return ${namesIn(properties)} from the provider's \`create\` and \`update\` methods.`,
   }),
-  LostReference: ({ properties, isStillReferenced }) => ({
+  LostReference: ({ properties, isStillReferenced }, { remaining }) => ({
     reading: `The object whose ID is in ${namesIn(properties)} is deleted or replaced.`,
     text: isStillReferenced
-      ? "Keep or restore the referenced object to avoid this change."
+      ? `Keep or restore the referenced object${remaining.length === 0 ? " to avoid this change" : ""}.`
       : "Restore both that object and the reference to it.",
   }),
   KnownIssue: ({ reason, remedy }, context) => ({

@@ -68,7 +68,7 @@ pub fn lost_reference(changed: &ChangedAttributes) -> Option<Advice> {
         .attributes
         .iter()
         .all(|attribute| attribute.is_unknown() || has_id(attribute, &[Action::Replace]));
-    Some(selected.note(Situation::LostReference { properties: selected.properties(), is_still_referenced }))
+    Some(selected.advice(Situation::LostReference { properties: selected.properties(), is_still_referenced }))
 }
 
 /// The knowledge base describes a mistake with this attribute, and its remedy.
