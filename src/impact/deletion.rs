@@ -85,12 +85,26 @@ pub fn deletion_stake(
     Stake {
         caveat: is_data_assumed.then_some(StakeCaveat::Assumed),
         holds_data,
-        lost: worst.lost.as_ref().unwrap_or(&category.lost),
+        lost: lost_data(worst, resource_type, settings).unwrap_or(&category.lost),
         days: if ending == Ending::Recoverable { recovery_days(worst, settings) } else { None },
         note,
         snapshot: snapshot.as_ref().and_then(Setting::visible).map(str::to_owned),
         ..category.stake(ending)
     }
+}
+
+/// What a disposal loses, without a part that is known to be kept. `None` leaves it to the category.
+fn lost_data(
+    disposal: &'static Disposal,
+    resource_type: &ResourceType,
+    settings: &ResourceSettings,
+) -> Option<&'static str> {
+    if let Some(smaller) = &disposal.smaller_loss
+        && evaluate(&smaller.r#if, &smaller.except, resource_type, settings, Truth::Maybe) == Truth::Yes
+    {
+        return Some(&smaller.lost);
+    }
+    disposal.lost.as_deref()
 }
 
 fn with_sentence(note: Option<String>, sentence: &str) -> String {

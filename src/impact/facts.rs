@@ -129,6 +129,18 @@ pub struct Disposal {
     pub note: Option<String>,
     pub holds_data: Option<HoldsData>,
     pub lost: Option<String>,
+    pub smaller_loss: Option<SmallerLoss>,
+}
+
+/// What is lost instead if the input shows that a part is kept, such as an instance's root volume.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SmallerLoss {
+    #[serde(default)]
+    pub r#if: Vec<SettingTest>,
+    #[serde(default)]
+    pub except: Vec<SettingTest>,
+    pub lost: String,
 }
 
 #[derive(Deserialize)]
