@@ -4,10 +4,10 @@ use super::attributes::ResourceSettings;
 use super::catalog::ResourceType;
 use super::facts::TYPES;
 use super::spelling::is_same_name;
-use crate::model::{Listing, OldObject, ResourceChange, Truth};
+use super::uploads::is_uploaded_again;
+use crate::model::{OldObject, ResourceChange, Truth};
 use crate::plan::{ChangeId, ReviewedPlan, with_ids};
 use crate::schema::{Action, Ending, Event, HoldsData, Stake, StakeCaveat};
-use json_diff::kinds::ChangeKind;
 use json_diff::path::{Path, PathSyntax, Step};
 
 const SECRET_DATA: [&str; 3] = ["data", "string_data", "binary_data"];
@@ -82,24 +82,6 @@ pub fn with_condition(stake: Stake, plan: &ReviewedPlan, change: &ResourceChange
         },
         _ => stake,
     }
-}
-
-/// Whether both an Azure blob and its replacement have a source. A page blob is a disk, which is written after its upload.
-fn is_uploaded_again(plan: &ReviewedPlan, index: ChangeId, resource_type: &ResourceType) -> bool {
-    if plan.happens(index) != Action::Replace || !resource_type.is_one_of("azurerm_storage_blob") {
-        return false;
-    }
-
-    let settings = ResourceSettings::new(&plan.changes()[index], resource_type, plan.resource_values(index));
-    if settings.prior("type").iter().any(|value| value.visible() == Some("Page")) {
-        return false;
-    }
-
-    let source = Path(vec![Step::Key("source".to_owned())]);
-    let shows_sources = plan.documents(index).is_some_and(|documents| {
-        [documents.old_side(), documents.new_side()].iter().all(|side| side.is_zero(&source) == Truth::No)
-    });
-    shows_sources || settings.listing("source") == Some(Listing::Listed(ChangeKind::Update))
 }
 
 /// A rename has its own warning, and its fix keeps the data.

@@ -18,6 +18,7 @@ mod migration;
 mod spelling;
 mod stated_type;
 mod update;
+mod uploads;
 
 use crate::model::{Listing, OldObject, ResourceChange, Section, Truth};
 use crate::plan::UPLOAD_SOURCES;
