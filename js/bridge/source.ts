@@ -116,6 +116,10 @@ export const redacted = (text: string, report: PlainReport): string =>
 export const priorAttributes = (plan: PlainPlan, { id }: Resource, names: string[]): (string | null)[] =>
   liveSource(plan)?.handle.use((held) => held.settings(id, names) as (string | null)[]) ?? [];
 
+/** Whether a change keeps an element of one of these lists. Undefined if the input hides it, or is gone. */
+export const keepsElement = (resource: Resource, lists: readonly string[]): boolean | undefined =>
+  liveSource(resource)?.handle.use((held) => held.keepsElement(resource.id, [...lists]));
+
 /**
  * Returns the addresses of a resource without redaction, for matching only. A saved report has only the redacted ones. An
  * unchanged resource needs its `plan`.

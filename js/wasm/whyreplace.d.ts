@@ -76,6 +76,10 @@ export class ComparisonHandle {
      */
     impacts(start: number, end: number): any;
     /**
+     * See [`api::Comparison::keeps_element`].
+     */
+    keepsElement(resource: number, lists: string[]): boolean | undefined;
+    /**
      * A resource's keys that are counted but not reported.
      */
     keys(resource: number, which: string, from: number): any;
@@ -296,6 +300,7 @@ export interface InitOutput {
     readonly comparisonhandle_fixes: (a: number, b: number) => [number, number, number];
     readonly comparisonhandle_groups: (a: number, b: number) => [number, number, number];
     readonly comparisonhandle_impacts: (a: number, b: number, c: number) => [number, number, number];
+    readonly comparisonhandle_keepsElement: (a: number, b: number, c: number, d: number) => number;
     readonly comparisonhandle_keys: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
     readonly comparisonhandle_mainFindings: (a: number, b: number) => [number, number, number];
     readonly comparisonhandle_new: (a: number, b: number, c: number, d: number, e: number, f: number, g: number, h: number, i: number) => number;

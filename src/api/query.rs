@@ -321,6 +321,11 @@ impl Comparison {
         self.read_plan(resource, |plan, id| plan.settings(id, names))
     }
 
+    /// Whether a change keeps an element of one of these lists. `None` if the input does not show it.
+    pub fn keeps_element(&self, resource: u32, lists: &[String]) -> Option<bool> {
+        self.read_plan(resource, |plan, id| plan.keeps_element(id, lists))
+    }
+
     /// Returns the masked attributes that a change leaves as they are.
     pub fn unchanged_values(&self, resource: u32) -> Vec<AttributeValue> {
         self.read_plan(resource, ReviewedPlan::unchanged_values)

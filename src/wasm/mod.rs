@@ -247,6 +247,13 @@ impl ComparisonHandle {
         to_js(&self.0.sole_document())
     }
 
+    /// See [`api::Comparison::keeps_element`].
+    #[wasm_bindgen(js_name = keepsElement)]
+    #[expect(clippy::needless_pass_by_value, reason = "the boundary passes owned values")]
+    pub fn keeps_element(&self, resource: u32, lists: Vec<String>) -> Option<bool> {
+        self.0.keeps_element(resource, &lists)
+    }
+
     /// See [`api::Comparison::unchanged_values`].
     #[wasm_bindgen(js_name = unchangedValues)]
     pub fn unchanged_values(&self, resource: u32) -> Answer {

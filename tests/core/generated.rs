@@ -58,6 +58,7 @@ fn impact_lists() -> String {
         ("DELETED_ONLY_IF_EMPTY", "types", "deletedOnlyIfEmpty"),
         ("ATTACHMENT_TYPES", "attachments", "types"),
         ("ATTACHMENT_IDENTITY", "attachments", "identity"),
+        ("ATTACHMENT_PRINCIPALS", "attachments", "principals"),
         ("ATTACHMENT_TARGETS", "attachments", "targets"),
     ];
 

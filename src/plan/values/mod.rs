@@ -6,6 +6,7 @@ pub mod caches;
 pub mod computed;
 pub mod digest;
 mod ip_addresses;
+mod kept_elements;
 pub mod known;
 mod parts;
 pub mod resource_values;

@@ -1,7 +1,13 @@
 // Warns of replacements that leave an IAM policy detached. With `create_before_destroy`, Terraform attaches the policy again, which
 // changes nothing, and then deletes the old attachment, which detaches it. Pulumi's provider deletes the old one first.
 
-import { ATTACHMENT_IDENTITY, ATTACHMENT_TARGETS, ATTACHMENT_TYPES } from "../../../generated/impact.js";
+import { keepsElement } from "../../../bridge/source.js";
+import {
+  ATTACHMENT_IDENTITY,
+  ATTACHMENT_PRINCIPALS,
+  ATTACHMENT_TARGETS,
+  ATTACHMENT_TYPES,
+} from "../../../generated/impact.js";
 import type { DiffRow } from "../../../generated/types.js";
 import { happensTo } from "../../../model/actions.js";
 import type { Resource } from "../../../model/report.js";
@@ -15,7 +21,13 @@ import type { Risks } from "./risks.js";
 
 const EXPLANATION = "Deleting the old attachment undoes the new one. Plan and apply again to restore it.";
 
-/** One sentence for the attachments that surely stay the same, and one for those that may. */
+const WARNINGS = {
+  certain: "The policy ends up detached",
+  unknownIdentity: "The policy ends up detached if the unknown values stay the same",
+  unknownPrincipals: "Any principal that stays in the attachment may lose the policy",
+};
+
+/** One sentence for the attachments that surely stay the same, and one for each kind of doubt. */
 export function detachedPolicies(risks: Risks): RiskStatement[] {
   const destroyed = risks.get("destruction") ?? [];
   const attachments = destroyed.filter(isCreateFirstAttachment);
@@ -23,10 +35,12 @@ export function detachedPolicies(risks: Risks): RiskStatement[] {
 
   const targets = destroyed.filter(({ type }) => ATTACHMENT_TARGETS.includes(type));
   const replacedTargets = new Set(targets.map((target) => addressKey(target)));
-  const undone = attachments.filter((each) => !hasNewIdentity(each, replacedTargets));
+  const undone = attachments.filter(
+    (each) => !hasNewIdentity(each, replacedTargets) && keepsPrincipal(each) !== false,
+  );
 
-  const groups = [...groupBy(undone, showsSameIdentity)];
-  const statements = groups.map(([isCertain, group]) => statementOf(group, isCertain));
+  const groups = [...groupBy(undone, warningFor)];
+  const statements = groups.map(([warning, group]) => statementOf(group, warning));
 
   const last = statements.at(-1);
   if (last) last.text = rich`${last.text} ${EXPLANATION}`;
@@ -56,8 +70,23 @@ function showsSameIdentity(attachment: Resource): boolean {
   return showsCause && rowsOf(attachment).length > 0 && identityRows(attachment).length === 0;
 }
 
-function statementOf(resources: readonly Resource[], isCertain: boolean): RiskStatement {
-  const label = `The policy ends up detached${isCertain ? "" : " if the unknown values stay the same"}`;
+/** `aws_iam_policy_attachment` lists its principals. Only those in both attachments lose the policy. */
+function keepsPrincipal(attachment: Resource): boolean | undefined {
+  if (!rowsOf(attachment).some(mayRemovePrincipal)) return true;
+  return keepsElement(attachment, ATTACHMENT_PRINCIPALS);
+}
+
+function mayRemovePrincipal({ path, old }: DiffRow): boolean {
+  const wasEmpty = old === null || old.type === "null" || old.text === "[]";
+  return !wasEmpty && ATTACHMENT_PRINCIPALS.some((list) => path === list || path.startsWith(`${list}[`));
+}
+
+function warningFor(attachment: Resource): string {
+  if (keepsPrincipal(attachment) === undefined) return WARNINGS.unknownPrincipals;
+  return showsSameIdentity(attachment) ? WARNINGS.certain : WARNINGS.unknownIdentity;
+}
+
+function statementOf(resources: readonly Resource[], label: string): RiskStatement {
   return {
     kind: "destruction",
     text: rich`${label}: ${enumerate(resources, linkedName)}.`,
