@@ -260,6 +260,22 @@ mod tests {
     }
 
     #[test]
+    fn a_plain_path_below_an_evaluated_key_is_a_reference() {
+        for path in ["$", "$$.Task.Token", "$[0].db-users[1][2].password_1"] {
+            let state = json!({"TaskToken.$": path, "Credentials": {"User.$": path}});
+            assert_eq!(redacted(&state), None, "{path}");
+            assert_eq!(redacted(&json!(state.to_string())), None, "{path}");
+            assert_eq!(redacted(&json!(format!("Type: Task\nTaskToken.$: {path}\n"))), None, "{path}");
+        }
+
+        for value in ["$Hunter2", "$.a[?(@.b == 'c')]", "$.a['b']", "$..a", "$.a!", "States.Format('a')"] {
+            assert_eq!(redacted(&json!({"token.$": value})), Some(json!({"token.$": "#"})), "{value}");
+        }
+        assert_eq!(redacted(&json!({"token": "$.Ab1"})), Some(json!({"token": "#"})));
+        assert_eq!(redacted(&json!({"token.$": ["$.Ab1"]})), Some(json!({"token.$": ["#"]})));
+    }
+
+    #[test]
     fn only_credentials_are_replaced() {
         let container = |password: &str| {
             json!([{
