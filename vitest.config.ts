@@ -3,9 +3,9 @@
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
+import { testFiles } from "./scripts/checks/suites.mjs";
 // Fails before any test runs if WHYREPLACE_CORPUS names a missing folder.
 import "./tests/support/corpus.js";
-import { testFiles } from "./tests/support/suites.js";
 import { TEST_TIMEOUT_MS, WAIT_TIMEOUT_MS } from "./tests/support/time-limits.js";
 
 const { WHYREPLACE_PACK, WHYREPLACE_SUITE } = process.env;

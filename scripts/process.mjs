@@ -8,6 +8,9 @@ import { fileURLToPath } from "node:url";
 /** The repository's root folder. */
 export const root = fileURLToPath(new URL("..", import.meta.url)).replace(/[/\\]$/, "");
 
+/** In CI, `npm test` fails on a Rust lint or a missing browser. Elsewhere, it only reports them. */
+export const isStrict = process.env.WHYREPLACE_STRICT === "1";
+
 /** Runs a program in the repository with its output visible; throws when it fails. */
 export function run(command, args, { env = {}, cwd = root } = {}) {
   const result = spawnSync(command, args, { cwd, env: { ...process.env, ...env }, stdio: "inherit" });

@@ -23,6 +23,7 @@ jobs:
         script: [test, "test:release"] # The two commands of .ci/run.
     env:
       RUSTUP_TOOLCHAIN: 1.95.0 # Overrides rust-toolchain.toml, so that a new Rust release cannot fail the build.
+      WHYREPLACE_STRICT: 1 # As in .ci/run: fail on a Rust lint or a missing browser.
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:

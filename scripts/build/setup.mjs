@@ -1,10 +1,10 @@
 // Brings what `npm start` needs, and with --tests what `npm test` needs too. Says what it brings;
-// does and says nothing when all is there.
+// does and says nothing when all is there. With --require-browser, a missing browser is an error.
 
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { npm, output, root, runAsScript, runQuietly } from "../process.mjs";
-import { ensureBrowser } from "../serve/browser.mjs";
+import { isStrict, npm, output, root, runAsScript, runQuietly } from "../process.mjs";
+import { browserPath, tryToInstallBrowser } from "../serve/browser.mjs";
 import { ensureWasmToolchain } from "./toolchain.mjs";
 
 const OLDEST_NODE = [20, 19];
@@ -16,7 +16,8 @@ await runAsScript(import.meta.url, (args) => {
   ensureNpmPackages();
   if (args.includes("--tests")) {
     ensureRustComponents();
-    ensureBrowser(say);
+    tryToInstallBrowser(say);
+    if (isStrict || args.includes("--require-browser")) browserPath();
   }
 });
 

@@ -9,9 +9,11 @@ import { fileURLToPath } from "node:url";
 import { buildPackage, buildPage, packPackage } from "../build/build.mjs";
 import { buildIncrementally } from "../build/incremental.mjs";
 import { cargoClippyWasm, cargoDocWasm } from "../build/toolchain.mjs";
-import { root, run, runAsScript, runTool } from "../process.mjs";
+import { isStrict, root, run, runAsScript, runTool } from "../process.mjs";
+import { installedBrowser } from "../serve/browser.mjs";
 import { checkSizes } from "./sizes.mjs";
 import { skippedCorpusNote } from "./skipped-corpus.mjs";
+import { skippedBrowserNote } from "./suites.mjs";
 
 const RELEASE = "--release";
 const isRelease = process.argv.includes(RELEASE);
@@ -61,7 +63,8 @@ const FIRST_QUEUE_NICENESS = 5;
 /** Lints while compiling, because `cargo clippy` would process every crate again. A one-time build gains nothing from being incremental. */
 const WITH_CLIPPY = {
   RUSTC_WORKSPACE_WRAPPER: "clippy-driver",
-  CLIPPY_ARGS: "-Dwarnings",
+  // Each Rust release adds lints, some of them errors by default. They must not stop a user's tests.
+  CLIPPY_ARGS: isStrict || isRelease ? "-Dwarnings" : "--cap-lints=warn",
   CARGO_INCREMENTAL: "0",
 };
 
@@ -138,6 +141,7 @@ function printSummary(results) {
   if (!results.some(({ name }) => name === "vitest")) return;
 
   if (!process.env.WHYREPLACE_CORPUS) console.log(`\n${skippedCorpusNote()}`);
+  if (!isRelease && !installedBrowser()) console.log(`\n${skippedBrowserNote()}`);
   console.log(`\n${vitestCounts()}`);
 }
 
@@ -169,7 +173,7 @@ function checkTypes(folder) {
   runTool("typescript", "tsc", ["--noEmit", "--project", join(root, folder, "tsconfig.json")]);
 }
 
-/** tests/support/suites.ts selects the files. */
+/** suites.mjs selects the files. */
 function vitest(...args) {
   const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${vitestReport}`];
   runTool("vitest", "vitest", ["run", ...args, ...reporters], { env: { WHYREPLACE_SUITE: suite } });

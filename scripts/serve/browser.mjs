@@ -33,26 +33,33 @@ const PATHS = {
     ]),
 };
 
-const HELP = `No browser for the tests. Install Chrome, Chromium or Edge, or name one in the variable CHROME_PATH
-(on Debian: apt-get install chromium-headless-shell), then try again.`;
+export const BROWSER_HELP = `Install Chrome, Chromium or Edge (on Debian: sudo apt-get install chromium-headless-shell).
+Without root, unpack one in any folder, and set CHROME_PATH to its executable.`;
 
 /** The path of an installed Chrome, Chromium or Edge; throws with what to do when there is none. */
 export function browserPath() {
   const path = installedBrowser();
-  if (path === undefined) throw new Error(HELP);
+  if (path === undefined) throw new Error(`No browser was found.\n${BROWSER_HELP}`);
   return path;
 }
 
-/** Brings a browser when there is none; `say` gets a line about what it brings. */
-export function ensureBrowser(say) {
-  if (installedBrowser()) return;
-  if (!debian.canInstall()) throw new Error(HELP);
+/**
+ * Installs a browser if there is none and this user can. Most tests need none, so a failure is only reported.
+ * @param {(line: string) => void} say
+ */
+export function tryToInstallBrowser(say) {
+  if (installedBrowser() || !debian.canInstall()) return;
+
   say("Debian package chromium-headless-shell: the browser that the page's tests drive");
-  debian.install(["chromium-headless-shell"]);
-  browserPath();
+  try {
+    debian.install(["chromium-headless-shell"]);
+  } catch (error) {
+    say(String(error));
+  }
 }
 
-function installedBrowser() {
+/** @returns {string | undefined} */
+export function installedBrowser() {
   const { CHROME_PATH } = env;
   if (CHROME_PATH) {
     if (!existsSync(CHROME_PATH)) throw new Error(`CHROME_PATH names ${CHROME_PATH}, which does not exist.`);
