@@ -181,10 +181,11 @@ function searchSections(pages) {
   return pages.flatMap(({ source, file, headings }) =>
     headings
       .filter(({ level }) => source !== CHANGELOG || level !== "h3")
-      .map(({ id, title, text }) => ({
+      .map(({ id, title, text }, index) => ({
         href: `${file}#${id}`,
         page: headings[0].title,
         heading: title,
+        ...(index === 0 && { menuTitle: PAGES[source] }),
         text,
       })),
   );

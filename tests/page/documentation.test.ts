@@ -7,7 +7,7 @@ import { pathToFileURL } from "node:url";
 import { describe, expect, inject, test } from "vitest";
 import { catalogue, compare, init, type Options } from "whyreplace";
 import { pageFolder } from "../../scripts/build/built.mjs";
-import { PAGES } from "../../scripts/build/documentation.mjs";
+import { htmlOf, PAGES } from "../../scripts/build/documentation.mjs";
 import { toolPath } from "../../scripts/process.mjs";
 import { indexSections, type Section } from "../../www/documentation/search-index.js";
 import { SUBJECTS } from "../../www/documentation/search-subjects.js";
@@ -135,6 +135,7 @@ describe("search", async () => {
     ["cascade", "replacements.html#cascades"],
     ["replace_triggered_by", "replacements.html#replace_triggered_by"],
     ["privacy", "security.html#guarantees"],
+    ["Installation", "installation.html#install-whyreplace"],
     ["gitlab", "pipeline.html#gitlab-ci"],
     ["monor", "pipeline.html#monorepos"],
     ["perpetaul", "replacements.html#perpetual-diffs"],
@@ -182,6 +183,23 @@ describe("search", async () => {
   test.each(Object.entries(questions))("one of the first three results answers %j", (question, answers) => {
     const found = search(question).map(({ href }) => href);
     expect(found.slice(0, 3)).toContainEqual(expect.toBeOneOf(answers));
+  });
+
+  test.each(Object.entries(PAGES))(
+    "%s is among the first three results for its menu title",
+    (file, title) => {
+      const pages = search(String(title)).map(({ href }) => href.split("#")[0]);
+      expect(pages.slice(0, 3)).toContain(htmlOf(file));
+    },
+  );
+
+  test("a heading is found while one of its words is half typed", () => {
+    const missed = sections.flatMap(({ heading, href }) => {
+      const words = heading.match(/\b[a-z]{7,}\b/gi) ?? [];
+      const starts = words.flatMap((word) => [1, 2, 3].map((untyped) => word.slice(0, -untyped)));
+      return starts.filter((start) => !search(start).some((found) => found.href === href));
+    });
+    expect(missed).toEqual([]);
   });
 
   test("each entry of the subject index names a section", () => {

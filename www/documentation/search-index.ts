@@ -3,12 +3,14 @@
 
 import MiniSearch from "minisearch";
 import { SUBJECTS } from "./search-subjects.js";
-import { isStopWord, synonymsOf, termsOf, wordsOf } from "./search-words.js";
+import { completedStems, isStopWord, synonymsOf, termsOf, withParts, wordsOf } from "./search-words.js";
 
 /** A section, as scripts/build/documentation.mjs lists it. */
 export interface Section {
   page: string;
   heading: string;
+  /** The page's name in the menu. Only its first section has it. */
+  menuTitle?: string;
   text: string;
   href: string;
 }
@@ -18,23 +20,28 @@ export type SectionLink = Omit<Section, "text">;
 /** Returns the matching sections, best first. */
 export type SectionSearch = (query: string) => SectionLink[];
 
-const FIELD_WEIGHTS = { heading: 3, subjects: 2.5, page: 1, text: 1 };
+const FIELD_WEIGHTS = { heading: 3, subjects: 2.5, menuTitle: 1, page: 1, text: 1 };
 const INEXACT_WEIGHT = 0.7;
 /** A shorter term, such as `pr`, starts too many unrelated words. */
 const MIN_PREFIX_LENGTH = 3;
 
 export function indexSections(sections: readonly Section[]): SectionSearch {
+  const vocabulary = new Set<string>();
   const index = new MiniSearch({
     fields: Object.keys(FIELD_WEIGHTS),
     tokenize: wordsOf,
-    processTerm: termsOf,
+    processTerm(word) {
+      vocabulary.add(word);
+      return termsOf(word);
+    },
     // `queryTerms` has stemmed the query.
     searchOptions: { boost: FIELD_WEIGHTS, processTerm: (term) => term, bm25: { k: 1.2, b: 0.4, d: 0.5 } },
   });
   index.addAll(sections.map((section, id) => ({ id, ...section, subjects: subjectsOf(section) })));
+  const words = [...vocabulary].flatMap(withParts);
 
   return (query) => {
-    const scores = queryTerms(query).map((term) => scoresOf(term, index));
+    const scores = queryTerms(query).map((term) => scoresOf(term, index, words));
     return sections
       .map((section, id) => ({ section, score: total(scores.flatMap((byId) => byId.get(id) ?? [])) }))
       .filter(({ score }) => score > 0)
@@ -55,11 +62,12 @@ function queryTerms(query: string): string[] {
 }
 
 /** By section. Only a term that the manual lacks is taken for a typo. */
-function scoresOf(term: string, index: MiniSearch): Map<number, number> {
+function scoresOf(term: string, index: MiniSearch, words: readonly string[]): Map<number, number> {
+  const related = [...synonymsOf(term), ...completedStems(term, words)];
   const matches = [
     ...index.search(term),
     ...index.search(term, { prefix: term.length >= MIN_PREFIX_LENGTH, boostTerm: () => INEXACT_WEIGHT }),
-    ...synonymsOf(term).flatMap((synonym) => index.search(synonym, { boostTerm: () => INEXACT_WEIGHT })),
+    ...related.flatMap((other) => index.search(other, { boostTerm: () => INEXACT_WEIGHT })),
   ];
   const found = matches.length > 0 ? matches : index.search(term, { prefix: true, fuzzy: 0.2 });
 

@@ -60,10 +60,18 @@ export const wordsOf = (text: string): string[] =>
 
 export const isStopWord = (word: string): boolean => STOP_WORDS.has(word);
 
-/** The word's stem, and those of an identifier's parts. */
-export function termsOf(word: string): string[] {
+/** The word, and an identifier's parts. */
+export function withParts(word: string): string[] {
   const parts = word.split(/[_-]/).filter((part) => part !== word && !isStopWord(part));
-  return [word, ...parts].map(stem);
+  return [word, ...parts];
+}
+
+export const termsOf = (word: string): string[] => withParts(word).map(stem);
+
+/** Finds the stems that a half-typed word has outgrown: `functio` starts "function", but not its stem `funct`. */
+export function completedStems(start: string, words: readonly string[]): string[] {
+  const stems = words.filter((word) => word.startsWith(start)).map(stem);
+  return [...new Set(stems)].filter((each) => !each.startsWith(start));
 }
 
 const SYNONYMS = SYNONYM_GROUPS.map((group) => group.split(" ").map(stem));
