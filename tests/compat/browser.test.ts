@@ -135,6 +135,7 @@ const LATER_RELEASES = [
   "0.9.0",
   "0.10.0",
   "0.11.0",
+  "0.12.0",
 ];
 
 describe.each(LATER_RELEASES)("release %s", (release) => {
@@ -164,6 +165,7 @@ test.each([
   ...["live", "statement", "component"].map((name) => `0.9.0/${name}`),
   ...["diff", "ansible"].map((name) => `0.10.0/${name}`),
   ...["objects", "reading"].map((name) => `0.11.0/${name}`),
+  "0.12.0/stream",
 ])("element: the saved report %s", async (name) => {
   const report = fixture(`${name}-report.json`);
   expect(await hostVerdict({ body: slotted({ report }) })).toMatchObject({

@@ -23,6 +23,13 @@ export function currentReport(inputs: string, args: string) {
   return JSON.parse(cli(`${located} --json`).stdout);
 }
 
+interface ReportWithObjects {
+  objects: { name: string; report: { verdict: { action: string } } }[];
+}
+
+export const actionsOf = ({ objects }: ReportWithObjects) =>
+  objects.map(({ name, report }) => [name, report.verdict.action]);
+
 /** Tests the public names, the reports that every release stores, and this release's own `reports`. */
 export function testStoredRelease(release: string, inputs: string, reports: StoredReport[]) {
   const saved = (name: string) => JSON.parse(fixture(`${release}/${name}.json`));

@@ -2,15 +2,8 @@
 /** @module-tag smoke */
 
 import { expect, test } from "vitest";
-import { currentReport, testStoredRelease } from "./stored-release.js";
+import { actionsOf, currentReport, testStoredRelease } from "./stored-release.js";
 import { fixture } from "./support.js";
-
-interface LineDiffReport {
-  objects: { name: string; report: { verdict: { action: string } } }[];
-}
-
-const actionsOf = ({ objects }: LineDiffReport) =>
-  objects.map(({ name, report }) => [name, report.verdict.action]);
 
 test("the objects of a line diff keep their names and actions", () => {
   const saved = JSON.parse(fixture("0.11.0/objects-report.json"));
