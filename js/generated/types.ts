@@ -1016,7 +1016,7 @@ detail: string, };
 /**
  * How a provider fact applies to a key.
  */
-export type KeyReasonKind = "converted" | "mistyped" | "conditional" | "suppressed" | "unevaluated" | "unrecorded" | "live-only" | "zero-value" | "omitted-from-set" | "other-format" | "unmatched" | "unaligned" | "deleted" | "respelled" | "engine-key" | "one-way" | "embedded-mismatch" | "only-in-new" | "never-applied" | "no-schema" | "no-template" | "revision" | "null-in-new" | "key-order" | "excerpt" | "unread-hunks" | "line-diff" | "object-name" | "changed-comments" | "dry-run" | "string-field" | "unsafe-to-write" | "assumed-namespace" | "assumed-applied" | "other-object" | "stored-data" | "helm-keeps" | "helm-hook" | "stream" | "stream-object";
+export type KeyReasonKind = "converted" | "mistyped" | "conditional" | "suppressed" | "unevaluated" | "unrecorded" | "live-only" | "zero-value" | "omitted-from-set" | "other-format" | "unmatched" | "unaligned" | "deleted" | "respelled" | "engine-key" | "one-way" | "embedded-mismatch" | "only-in-new" | "never-applied" | "no-schema" | "no-template" | "revision" | "null-in-new" | "key-order" | "excerpt" | "unread-hunks" | "line-diff" | "object-name" | "changed-comments" | "dry-run" | "string-field" | "unsafe-to-write" | "assumed-namespace" | "assumed-applied" | "other-object" | "stored-data" | "helm-keeps" | "helm-hook" | "stream" | "stream-object" | "stray-documents" | "helm-deletes" | "live-old" | "empty-key";
 
 /**
  * A well-known mistake with a key, from the provider knowledge base.
@@ -1722,6 +1722,10 @@ text: string | null,
  * `(changed secret)` if the old value has a different one.
  */
 redactedText?: string, 
+/**
+ * For display only: `text` with each number as YAML input spells it, such as `0644` for 420.
+ */
+spelledText?: string, 
 /**
  * Why the value is redacted; null if it is visible. Redaction by name affects only display, not
  * comparison.

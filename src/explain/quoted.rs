@@ -110,6 +110,7 @@ mod tests {
             r#type: ValueType::String,
             text: Some(text.to_owned()),
             redacted_text: None,
+            spelled_text: None,
             masked: None,
             is_excerpt: None,
             range: None,

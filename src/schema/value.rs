@@ -155,6 +155,10 @@ pub struct ShownValue {
     #[serde(rename = "redactedText", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub redacted_text: Option<String>,
+    /// For display only: `text` with each number as YAML input spells it, such as `0644` for 420.
+    #[serde(rename = "spelledText", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub spelled_text: Option<String>,
     /// Why the value is redacted; null if it is visible. Redaction by name affects only display, not
     /// comparison.
     pub masked: Option<MaskReason>,

@@ -33,6 +33,7 @@ use crate::rules::{Rules, Scope, Term, Word};
 use crate::schema::{MaskReason, ShownValue};
 use crate::secret_names::{NameKind, PROVIDER_CODE, is_value_of_secret};
 use crate::syntax::cursor::Cursor;
+use crate::syntax::yaml::with_spelled_numbers;
 use json_diff::diff::PathId;
 use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::kinds::ValueType;
@@ -545,10 +546,12 @@ pub fn shown_value(
         pulumi_value::opened(document, node, |document, node| document.raw(node).to_owned())
     };
 
+    let is_plain = masked.is_none() && !is_hashed;
     ShownValue {
         r#type,
         text: if masked.is_none() { text() } else { None },
         redacted_text: None,
+        spelled_text: if is_plain { with_spelled_numbers(Cursor::at(document, node)) } else { None },
         masked,
         is_excerpt: None,
         range: None,

@@ -127,7 +127,7 @@ impl<'d> Cursor<'d> {
         }
     }
 
-    /// The input's text for a scalar that has a tool's type: `0644` for 420, or `off` for `false`.
+    /// The text of an unquoted YAML scalar that its JSON does not show: `0644` for 420 or for `"0644"`.
     pub fn spelling(self) -> Option<&'d str> {
         self.document.source().spelling_at(self.span().start)
     }

@@ -23,9 +23,10 @@ pub use writer::{JsonWriter, point};
 use crate::diagnostics::first_of;
 use annotation::CLASS_KEY;
 use json_diff::diagnostic::{Code, Problem, Span};
-use json_diff::json::{Document, Limits, ParseFailure, Source};
+use json_diff::json::{Document, Limits, Origin, ParseFailure, Source};
 use json_diff::pulumi_value;
 use std::ops::Range;
+use unquoted::UnquotedScalars;
 
 /// Reads a document in any supported syntax. Unless it is JSON, its problems include a note that names the syntax.
 ///
@@ -65,7 +66,7 @@ pub fn recover(failure: ParseFailure, limits: Limits) -> Result<Document, ParseF
         }
     }
 
-    let problem = match convert(text, fence, Annotations::Drop) {
+    let problem = match convert(text, fence) {
         Some(Ok((writer, syntax))) => {
             return parse_converted(writer, syntax.note(fence.is_some()), &failure.source, start, limits);
         }
@@ -81,45 +82,45 @@ pub fn recover(failure: ParseFailure, limits: Limits) -> Result<Document, ParseF
 /// Returns replacements for two documents, whose unquoted scalars have the `types` of their tool. They are also annotated if
 /// conversion hid a difference: `no` and `"no"`, or `Allow {}` and `Deny {}`.
 pub fn disambiguate(documents: [&Document; 2], types: ScalarTypes, limits: Limits) -> [Option<Document>; 2] {
-    let [(old, annotated_old), (new, annotated_new)] =
-        documents.map(|document| conversions(document, types, limits));
-    let annotated = [annotated_old, annotated_new];
+    let limits = without_size_limit(limits);
+    let [(old, annotated_old), (new, annotated_new)] = documents.map(|document| {
+        let scalars = UnquotedScalars::new(document, types);
+        (scalars.typed(limits), scalars.annotated(limits).or_else(|| with_class_names(document, limits)))
+    });
+    if annotated_old.is_none() && annotated_new.is_none() {
+        return [old, new];
+    }
 
-    let sides = [0, 1].map(|side| annotated[side].as_ref().unwrap_or(documents[side]));
-    if annotated.iter().any(Option::is_some) && have_conflict(sides) { annotated } else { [old, new] }
+    let sides = [
+        annotated_old.as_ref().or(old.as_ref()).unwrap_or(documents[0]),
+        annotated_new.as_ref().or(new.as_ref()).unwrap_or(documents[1]),
+    ];
+    if have_conflict(sides) { [annotated_old.or(old), annotated_new.or(new)] } else { [old, new] }
 }
 
 /// Gives the unquoted scalars of a single document the `types` of its tool. `None` if none gets a type.
 pub fn with_types(document: &Document, types: ScalarTypes, limits: Limits) -> Option<Document> {
-    conversions(document, types, limits).0
+    UnquotedScalars::new(document, types).typed(without_size_limit(limits))
 }
 
-/// The document with types, and with both types and annotations. Each is `None` if it would be the same.
-fn conversions(
-    document: &Document,
-    types: ScalarTypes,
-    limits: Limits,
-) -> (Option<Document>, Option<Document>) {
-    // The document has passed the size limit already.
-    let limits = Limits { bytes: u32::MAX, ..limits };
-    let Some(annotated) = annotate(document, limits) else { return (None, None) };
-
-    match unquoted::with_types([document, &annotated], types, limits) {
-        Some([typed, annotated]) => (Some(typed), Some(annotated)),
-        None => (None, Some(annotated)),
-    }
+/// For rewriting a document that has passed the limit already.
+fn without_size_limit(limits: Limits) -> Limits {
+    Limits { bytes: u32::MAX, ..limits }
 }
 
-/// Converts a document again with its annotations, if it has any.
-fn annotate(document: &Document, limits: Limits) -> Option<Document> {
+/// Converts a printed literal again with its class names, if it has any.
+fn with_class_names(document: &Document, limits: Limits) -> Option<Document> {
     let original = document.source().original()?;
     let (text, fence, start) = content(original);
-    let (writer, syntax) = convert(text, fence, Annotations::Keep)?.ok()?;
-    if !writer.json.contains(UNQUOTED) && !writer.json.contains(CLASS_KEY) {
+    if !is_literal(text, fence) {
         return None;
     }
 
-    parse_converted(writer, syntax.note(fence.is_some()), original, start, limits).ok()
+    let parsed = literal::parse_document(text, Annotations::Keep)?.ok()?;
+    if !parsed.writer.json.contains(CLASS_KEY) {
+        return None;
+    }
+    parse_converted(parsed.writer, parsed.syntax.note(fence.is_some()), original, start, limits).ok()
 }
 
 /// Returns the text without its code fence, the fence's language, and the offset of the text.
@@ -157,20 +158,20 @@ pub fn has_annotations(document: &Document) -> bool {
     document.source().original().is_some() && (json.contains(UNQUOTED) || json.contains(CLASS_KEY))
 }
 
+fn is_literal(text: &str, language: Option<&str>) -> bool {
+    language.is_some_and(|name| name.starts_with("json")) || !detect::is_yaml(text)
+}
+
 /// Returns `None` if nothing indicates a syntax other than JSON.
-fn convert(
-    text: &str,
-    language: Option<&str>,
-    annotations: Annotations,
-) -> Option<Result<(JsonWriter, Syntax), Problem>> {
-    if language.is_some_and(|name| name.starts_with("json")) || !detect::is_yaml(text) {
-        return literal::parse_document(text, annotations)
+fn convert(text: &str, language: Option<&str>) -> Option<Result<(JsonWriter, Syntax), Problem>> {
+    if is_literal(text, language) {
+        return literal::parse_document(text, Annotations::Drop)
             .map(|result| result.map(|value| (value.writer, value.syntax)));
     }
     if let Some(problem) = command_error::find(text) {
         return Some(Err(problem));
     }
-    Some(yaml::to_json(text, annotations).map(|writer| (writer, Syntax::Yaml)))
+    Some(yaml::to_json(text, Annotations::Drop).map(|writer| (writer, Syntax::Yaml)))
 }
 
 /// `start` is the offset in `original` of the text that was converted.
@@ -181,11 +182,13 @@ fn parse_converted(
     start: u32,
     limits: Limits,
 ) -> Result<Document, ParseFailure> {
-    let JsonWriter { json, mut offsets, warnings } = writer;
+    let JsonWriter { json, mut offsets, warnings, spellings } = writer;
     for offset in &mut offsets {
         offset.original += start;
     }
-    let source = Source::converted(json, original.clone(), offsets);
+    let source = Source::from(json);
+    source.set_origin(Some(Origin::converted(original.clone(), offsets, spellings)));
+
     let mut problems = vec![note];
     problems.extend(first_of(warnings.into_iter(), "values are affected."));
     Ok(pulumi_value::read_part(&source, source.whole(), limits)?.with_problems(problems))

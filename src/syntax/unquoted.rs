@@ -1,89 +1,91 @@
 //! Gives unquoted YAML scalars the types that a known tool reads them as.
 //!
-//! `mode: 0644` is converted to `{"mode":"0644"}`, and with annotations to `{"mode":"0644 (unquoted)"}`. Comparing the two finds
-//! every such scalar, including the copies that aliases make. For Kubernetes, both then become `{"mode":420}`.
+//! `mode: 0644` is converted to `{"mode":"0644"}`, and its spelling is recorded. For Kubernetes, it then
+//! becomes `{"mode":420}`. Without a known tool, it can be annotated: `{"mode":"0644 (unquoted)"}`.
 
-use super::annotation::UNQUOTED;
+use super::annotation::{Annotations, UNQUOTED};
 use super::cursor::Cursor;
 use super::writer::JsonWriter;
 use crate::diagnostics::{after_edit, first_of};
-use json_diff::diagnostic::{Code, Problem, Span};
-use json_diff::json::{Document, Limits, NodeKind, Origin, Source};
+use json_diff::diagnostic::{Code, Problem};
+use json_diff::json::{Document, Limits, Origin, Source, push_quoted};
 use json_diff::pulumi_value;
 use json_diff::sort::Order;
 
 /// Returns the JSON of an unquoted scalar, or `None` if its type stays ambiguous.
 pub type ScalarTypes<'t> = &'t dyn Fn(Cursor) -> Option<String>;
 
-struct UnquotedScalar {
-    /// In the plain and in the annotated document.
-    spans: [Span; 2],
-    spelling: String,
-    json: Option<String>,
+/// The scalars of a document whose type depends on the YAML parser.
+pub struct UnquotedScalars<'d> {
+    document: &'d Document,
+    /// In document order, each with its JSON if it has a type.
+    scalars: Vec<(Cursor<'d>, Option<String>)>,
 }
 
-/// Takes the plain and the annotated conversion of a document, and returns both with the types. `None` if no scalar gets one.
-pub fn with_types(conversions: [&Document; 2], types: ScalarTypes, limits: Limits) -> Option<[Document; 2]> {
-    let scalars = unquoted_scalars(conversions, types);
-    if scalars.iter().all(|scalar| scalar.json.is_none()) {
-        return None;
-    }
-
-    let [plain, annotated] = [0, 1].map(|index| retyped(conversions[index], &scalars, index, limits));
-    Some([plain?, annotated?])
-}
-
-/// In document order.
-fn unquoted_scalars([plain, annotated]: [&Document; 2], types: ScalarTypes) -> Vec<UnquotedScalar> {
-    let mut scalars = Vec::new();
-    for (node, twin) in plain.descendants(plain.root()).zip(annotated.descendants(annotated.root())) {
-        let are_strings = plain.kind(node) == NodeKind::String && annotated.kind(twin) == NodeKind::String;
-        if are_strings && annotated.str(twin).strip_suffix(UNQUOTED) == Some(&plain.str(node)) {
-            let spans = [plain.span(node), annotated.span(twin)];
-            scalars.push(UnquotedScalar {
-                spans,
-                spelling: plain.text(node),
-                json: types(Cursor::at(plain, node)),
-            });
+impl<'d> UnquotedScalars<'d> {
+    pub fn new(document: &'d Document, types: ScalarTypes) -> UnquotedScalars<'d> {
+        let mut scalars = Vec::new();
+        if document.source().has_spellings() {
+            let values = document.descendants(document.root()).map(|node| Cursor::at(document, node));
+            for scalar in values.filter(|value| value.spelling().is_some() && value.str().is_some()) {
+                scalars.push((scalar, types(scalar)));
+            }
         }
+
+        scalars.order_by_key(|(scalar, _)| scalar.span().start);
+        UnquotedScalars { document, scalars }
     }
 
-    scalars.order_by_key(|scalar| scalar.spans[0].start);
-    scalars
-}
-
-/// `conversion` is the index of the document's spans.
-fn retyped(
-    document: &Document,
-    scalars: &[UnquotedScalar],
-    conversion: usize,
-    limits: Limits,
-) -> Option<Document> {
-    let text = document.source().text();
-    let mut writer = JsonWriter::default();
-    let mut spellings = Vec::new();
-    let mut copied = 0;
-    for UnquotedScalar { spans, spelling, json } in scalars {
-        let span = spans[conversion];
-        writer.json.push_str(text.get(copied..span.start as usize)?);
-        copied = span.end as usize;
-
-        let start = writer.json.len();
-        writer.json.push_str(json.as_deref().unwrap_or(document.source().slice(span)));
-        writer.mark(copied);
-        match json {
-            Some(_) => spellings.push((start as u32, spelling.clone())),
-            None => writer.warn_of_ambiguity(start),
+    /// The document with the types. `None` if no scalar has one.
+    pub fn typed(&self, limits: Limits) -> Option<Document> {
+        if self.scalars.iter().all(|(_, json)| json.is_none()) {
+            return None;
         }
+        self.rewritten(Annotations::Drop, limits)
     }
-    writer.json.push_str(&text[copied..]);
 
-    let JsonWriter { json, offsets, warnings } = writer;
-    let others = document.problems().iter().filter(|problem| problem.code != Code::YamlAmbiguous);
-    let mut problems: Vec<Problem> = others.map(|problem| after_edit(problem, &offsets)).collect();
-    problems.extend(first_of(warnings.into_iter(), "values are affected."));
+    /// The document with the types, and an annotation on each other scalar. `None` if there is no other.
+    pub fn annotated(&self, limits: Limits) -> Option<Document> {
+        if self.scalars.iter().all(|(_, json)| json.is_some()) {
+            return None;
+        }
+        self.rewritten(Annotations::Keep, limits)
+    }
 
-    let source = Source::from(json);
-    source.set_origin(Some(Origin::edited(document.source().clone(), offsets).with_spellings(spellings)));
-    Some(pulumi_value::read_part(&source, source.whole(), limits).ok()?.with_problems(problems))
+    fn rewritten(&self, annotations: Annotations, limits: Limits) -> Option<Document> {
+        let JsonWriter { json, offsets, warnings, .. } = self.write(annotations)?;
+
+        // The parser finds duplicate keys again.
+        let is_kept = |problem: &&Problem| !matches!(problem.code, Code::YamlAmbiguous | Code::DuplicateKey);
+        let kept = self.document.problems().iter().filter(is_kept);
+        let mut problems: Vec<Problem> = kept.map(|problem| after_edit(problem, &offsets)).collect();
+        problems.extend(first_of(warnings.into_iter(), "values are affected."));
+
+        let source = Source::from(json);
+        source.set_origin(Some(Origin::edited(self.document.source().clone(), offsets)));
+        Some(pulumi_value::read_part(&source, source.whole(), limits).ok()?.with_problems(problems))
+    }
+
+    fn write(&self, annotations: Annotations) -> Option<JsonWriter> {
+        let text = self.document.source().text();
+        let suffix = if annotations == Annotations::Keep { UNQUOTED } else { "" };
+
+        let mut writer = JsonWriter::default();
+        let mut copied = 0;
+        for (scalar, json) in &self.scalars {
+            writer.json.push_str(text.get(copied..scalar.range().start)?);
+            copied = scalar.range().end;
+
+            if let Some(json) = json {
+                writer.json.push_str(json);
+            } else {
+                let start = writer.json.len();
+                push_quoted(&mut writer.json, &(scalar.text()? + suffix));
+                writer.warn_of_ambiguity(start);
+            }
+            writer.mark(copied);
+        }
+        writer.json.push_str(&text[copied..]);
+        Some(writer)
+    }
 }

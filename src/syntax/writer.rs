@@ -3,6 +3,7 @@
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{MappedOffset, push_quoted};
 use json_diff::pulumi_value::OMITTED;
+use std::ops::Range;
 
 #[derive(Debug, Default)]
 pub struct JsonWriter {
@@ -11,12 +12,35 @@ pub struct JsonWriter {
     pub offsets: Vec<MappedOffset>,
     /// Their spans are in `json`.
     pub warnings: Vec<Problem>,
+    /// The unquoted scalars whose JSON hides how they are written, sorted by position in `json`.
+    pub spellings: Vec<(u32, String)>,
 }
 
 impl JsonWriter {
     /// Maps the current end of the JSON to a byte offset of the input.
     pub fn mark(&mut self, original: usize) {
         self.offsets.push(MappedOffset { converted: self.json.len() as u32, original: original as u32 });
+    }
+
+    /// Records how the input spells the next scalar.
+    pub fn spell(&mut self, spelling: &str) {
+        self.spellings.push((self.json.len() as u32, spelling.to_owned()));
+    }
+
+    /// A part of the JSON, with its spellings.
+    pub fn part(&self, range: Range<usize>) -> JsonWriter {
+        let mut part = JsonWriter::default();
+        part.push_part(self, range);
+        part
+    }
+
+    /// Copies a part of other JSON, with its spellings.
+    pub fn push_part(&mut self, other: &JsonWriter, range: Range<usize>) {
+        let before = |end: usize| other.spellings.partition_point(|(offset, _)| (*offset as usize) < end);
+        for (offset, spelling) in &other.spellings[before(range.start)..before(range.end)] {
+            self.spellings.push((offset - range.start as u32 + self.json.len() as u32, spelling.clone()));
+        }
+        self.json.push_str(&other.json[range]);
     }
 
     /// The span from `start` to the current end.
@@ -48,6 +72,7 @@ impl JsonWriter {
     pub fn truncate(&mut self, length: usize) {
         self.json.truncate(length);
         while self.offsets.pop_if(|offset| offset.converted as usize > length).is_some() {}
+        while self.spellings.pop_if(|(offset, _)| *offset as usize >= length).is_some() {}
     }
 
     /// Writes a comma, unless the enclosing container is still empty.

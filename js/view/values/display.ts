@@ -7,7 +7,9 @@ import { namedValues } from "../template/references.js";
 import type { AttributeView, DiffLine, ValueSpan, ValueView, ViewOptions } from "../types.js";
 import {
   asHeredoc,
+  collectionLines,
   expandedLines,
+  isCollection,
   parseJson,
   singleLine,
   textLines,
@@ -27,10 +29,14 @@ const SIGNATURE =
 
 export const spanText = (spans: readonly ValueSpan[]): string => spans.map(({ text }) => text).join("");
 
+/** A value's text, with its numbers as the input spells them. */
+export const writtenText = ({ text, spelledText }: ShownValue): string | null =>
+  text && (spelledText ?? text);
+
 /** Returns the source text, unless the value is absent, unknown or redacted whole. */
 function visibleText(value: ShownValue | null): string | null {
   if (value === null || value.type === "unknown") return null;
-  const text = value.masked === null ? value.text : (value.redactedText ?? null);
+  const text = value.masked === null ? writtenText(value) : (value.redactedText ?? null);
   return text && unescapeHtml(text.replace(SIGNATURE, ""));
 }
 
@@ -97,9 +103,10 @@ function lineDiff(texts: (string | null)[], options: ViewOptions): DiffLine[] | 
   if (sides.some((text) => text !== null && text.length > MAX_INLINE)) {
     // A value that is added or removed whole has no lines to compare, and would reach the display limit sooner.
     const isEdited = sides.every((text) => text !== null && text !== "null");
-    layouts.push((text) =>
-      text === "null" ? [text] : expandedLines(text, isEdited ? asHeredoc : undefined),
-    );
+    const expand = texts.every((text) => text === null || isCollection(text))
+      ? collectionLines
+      : expandedLines;
+    layouts.push((text) => (text === "null" ? [text] : expand(text, isEdited ? asHeredoc : undefined)));
   }
   // A final line break is easier to see as an escape sequence.
   if (sides.some((text) => text?.trim().includes("\n")) && sides[0]?.trim() !== sides[1]?.trim())

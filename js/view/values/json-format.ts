@@ -24,7 +24,7 @@ function displayToken(token: string): string {
   return UNKNOWN_SENTINELS.includes(token) ? UNKNOWN_VALUE : token;
 }
 
-const isCollection = (json: string): boolean => /^\s*[[{]/.test(json);
+export const isCollection = (json: string): boolean => /^\s*[[{]/.test(json);
 
 /** Returns undefined if the text is not valid JSON. */
 export function parseJson(json: string): unknown {
@@ -73,7 +73,11 @@ export const asHeredoc: TokenLayout = (token) => {
 
 /** Formats a list or map as Terraform does: one member per line, keys sorted. Returns null for other or very deep values. */
 export function expandedLines(json: string, layout = onOneLine): string[] | null {
-  if (!isCollection(json) || parseJson(json) === undefined) return null;
+  return isCollection(json) && parseJson(json) !== undefined ? collectionLines(json, layout) : null;
+}
+
+/** The same for a text that is known to be a list or map. Its numbers may be spelled as in YAML. */
+export function collectionLines(json: string, layout = onOneLine): string[] | null {
   const tree = jsonTree(unescapeHtml(json));
   return tree === null ? null : linesOf(tree, layout);
 }

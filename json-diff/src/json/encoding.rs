@@ -46,7 +46,7 @@ pub struct Origin {
     offsets: Vec<MappedOffset>,
     /// Whether the text between the offsets is unchanged.
     is_edit: bool,
-    /// The former text of each scalar that an edit gave another type, by its new offset.
+    /// The text of each converted scalar that its JSON does not show, by the offset of that JSON.
     spellings: Vec<(u32, String)>,
 }
 
@@ -56,10 +56,9 @@ impl Origin {
         Origin { source, offsets, is_edit: true, spellings: Vec::new() }
     }
 
-    /// Records how the input spells the edited scalars. `spellings` must be sorted by offset.
-    #[must_use]
-    pub fn with_spellings(self, spellings: Vec<(u32, String)>) -> Self {
-        Origin { spellings, ..self }
+    /// The origin of JSON that was generated from `source`. Both lists must be sorted by offset in the JSON.
+    pub fn converted(source: Source, offsets: Vec<MappedOffset>, spellings: Vec<(u32, String)>) -> Self {
+        Origin { source, offsets, is_edit: false, spellings }
     }
 
     fn offset_in_source(&self, byte: u32) -> u32 {
@@ -153,7 +152,7 @@ impl Source {
     /// JSON generated from `original`, to which its positions refer. `offsets` must be sorted by `converted`.
     pub fn converted(json: String, original: Source, offsets: Vec<MappedOffset>) -> Self {
         let source = Source::from(json);
-        source.set_origin(Some(Origin { source: original, offsets, is_edit: false, spellings: Vec::new() }));
+        source.set_origin(Some(Origin::converted(original, offsets, Vec::new())));
         source
     }
 
@@ -175,13 +174,23 @@ impl Source {
         origin.source.original_offset(origin.offset_in_source(byte))
     }
 
-    /// The spelling that [`Origin::with_spellings`] recorded for the scalar at an offset, even after further edits.
+    /// The spelling that [`Origin::converted`] recorded for the scalar at an offset, even after edits.
     pub fn spelling_at(&self, byte: u32) -> Option<&str> {
-        let origin = self.0.origin.get().filter(|origin| origin.is_edit)?;
-        match origin.spellings.binary_search_by_key(&byte, |(offset, _)| *offset) {
-            Ok(index) => Some(&origin.spellings[index].1),
-            Err(_) => origin.source.spelling_at(origin.offset_in_source(byte)),
+        let origin = self.0.origin.get()?;
+        if origin.is_edit {
+            return origin.source.spelling_at(origin.offset_in_source(byte));
         }
+
+        let index = origin.spellings.binary_search_by_key(&byte, |(offset, _)| *offset).ok()?;
+        Some(&origin.spellings[index].1)
+    }
+
+    /// Whether any scalar has such a spelling.
+    pub fn has_spellings(&self) -> bool {
+        self.0
+            .origin
+            .get()
+            .is_some_and(|origin| !origin.spellings.is_empty() || origin.source.has_spellings())
     }
 
     /// The whole text, byte order mark included.

@@ -2,9 +2,10 @@
 
 use super::scalar::{PlainScalar, is_ambiguous, resolve};
 use crate::syntax::annotation::{Annotations, UNQUOTED};
+use crate::syntax::cursor::{Cursor, documents};
 use crate::syntax::writer::{JsonWriter, point};
 use json_diff::diagnostic::{Code, Problem};
-use json_diff::json::{self, Limits, NodeKind, quoted};
+use json_diff::json::{self, Limits, quoted};
 use saphyr_parser::{Event, Parser, ScalarStyle, Tag};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -31,7 +32,7 @@ pub struct YamlConverter<'t> {
     mode: YamlMode,
     out: JsonWriter,
     open: Vec<OpenCollection>,
-    anchors: BTreeMap<usize, String>,
+    anchors: BTreeMap<usize, JsonWriter>,
     alias_budget: usize,
     documents: usize,
     /// The input bytes of the current event.
@@ -58,7 +59,7 @@ struct OpenCollection {
     /// While the value of a `<<` key is being read: the output length before that key.
     merge_start: Option<usize>,
     /// The values of `<<` keys.
-    merges: Vec<String>,
+    merges: Vec<JsonWriter>,
 }
 
 impl YamlConverter<'_> {
@@ -115,6 +116,7 @@ impl YamlConverter<'_> {
         if self.documents > 1 {
             self.out.json = ["[", &self.out.json, "]"].concat();
             self.out.offsets.iter_mut().for_each(|offset| offset.converted += 1);
+            self.out.spellings.iter_mut().for_each(|(offset, _)| *offset += 1);
             for span in self.out.warnings.iter_mut().filter_map(|warning| warning.span.as_mut()) {
                 (span.start, span.end) = (span.start + 1, span.end + 1);
             }
@@ -163,7 +165,11 @@ impl YamlConverter<'_> {
         } else if matches!(self.mode, YamlMode::File(Annotations::Keep)) && is_ambiguous(content) {
             self.write_ambiguous(&[content, UNQUOTED].concat());
         } else {
-            self.write_scalar(content, resolve(content));
+            let resolved = resolve(content);
+            if is_file && resolved.hides_spelling(content) {
+                self.out.spell(content);
+            }
+            self.write_scalar(content, resolved);
         }
         self.end_node(start, self.event.end)
     }
@@ -187,10 +193,11 @@ impl YamlConverter<'_> {
     }
 
     fn alias(&mut self, anchor: usize) -> Result<(), Problem> {
-        let json = self.anchors.get(&anchor).cloned().ok_or_else(|| self.unsupported("a circular alias"))?;
-        self.spend(json.len())?;
+        let length =
+            self.anchors.get(&anchor).ok_or_else(|| self.unsupported("a circular alias"))?.json.len();
+        self.spend(length)?;
         let start = self.begin_node(0, None)?;
-        self.out.json.push_str(&json);
+        self.out.push_part(&self.anchors[&anchor], 0..length);
         self.end_node(start, self.event.end)
     }
 
@@ -222,21 +229,21 @@ impl YamlConverter<'_> {
     }
 
     /// Appends merged members. A mapping's own keys take precedence, then earlier merges.
-    fn merge(&mut self, keys: Vec<Range<usize>>, merges: Vec<String>) -> Option<()> {
+    fn merge(&mut self, keys: Vec<Range<usize>>, merges: Vec<JsonWriter>) -> Option<()> {
         let mut seen = BTreeSet::new();
         seen.extend(keys.into_iter().map(|key| self.out.json[key].to_owned()));
         for merged in merges {
-            let list = if merged.starts_with('[') { merged } else { format!("[{merged}]") };
-            let list = json::read(list.into_bytes(), Limits::default()).ok()?;
-            for map in list.elements(list.root()) {
-                if list.kind(map) != NodeKind::Map {
+            let parsed = json::read(merged.json.clone().into_bytes(), Limits::default()).ok()?;
+            for map in documents(&[Cursor::root(&parsed)]) {
+                if !map.is_map() {
                     return None;
                 }
-                for member in list.members(map).filter(|member| !seen.contains(list.raw(member.key))) {
+                for (key, value) in map.entries().filter(|(key, _)| !seen.contains(key.json())) {
                     self.out.separate();
-                    self.out.json.extend([list.raw(member.key), ":", list.raw(member.value)]);
+                    self.out.json.extend([key.json(), ":"]);
+                    self.out.push_part(&merged, value.range());
                 }
-                seen.extend(list.members(map).map(|member| list.raw(member.key).to_owned()));
+                seen.extend(map.entries().map(|(key, _)| key.json().to_owned()));
             }
         }
         Some(())
@@ -268,7 +275,7 @@ impl YamlConverter<'_> {
         let node = start.offset..self.out.json.len();
         if start.anchor > 0 {
             self.spend(node.len())?;
-            self.anchors.insert(start.anchor, self.out.json[node.clone()].to_owned());
+            self.anchors.insert(start.anchor, self.out.part(node.clone()));
         }
         self.attach(node)
     }
@@ -286,7 +293,7 @@ impl YamlConverter<'_> {
             map.keys.push(node);
         } else if let Some(merge_start) = map.merge_start.take() {
             map.keys.pop();
-            map.merges.push(self.out.json[node.clone()].to_owned());
+            map.merges.push(self.out.part(node.clone()));
             self.out.truncate(merge_start);
             self.spend(node.len())?;
         }

@@ -15,6 +15,7 @@ use super::writer::JsonWriter;
 use converter::{YamlConverter, YamlMode};
 use indentation::Indented;
 use json_diff::diagnostic::{Code, Problem, Span};
+use json_diff::json::{self, NodeKind};
 use scalar::{PlainScalar, resolve};
 
 /// Converts a file. Merge keys are resolved, scalar keys become strings, and several documents become a list.
@@ -47,16 +48,28 @@ pub fn to_lossless_json(text: &str) -> Result<String, Problem> {
 
 /// How the input spells a number or a Boolean, if not as JSON does: `off`, `0644`, `True` or `0x1F`.
 pub fn other_spelling(value: Cursor<'_>) -> Option<&str> {
-    if value.str().is_some() {
+    let spelling = value.spelling()?;
+    let json = match resolve(spelling) {
+        PlainScalar::Json(json) => json,
+        _ => kubernetes_json(spelling)?,
+    };
+
+    // Alignment can write another value at the place of the spelled one.
+    (json == value.json() && value.kind() != NodeKind::String).then_some(spelling)
+}
+
+/// The JSON of a value, with each number as the input spells it. `None` if that is no different.
+pub fn with_spelled_numbers(value: Cursor) -> Option<String> {
+    let (document, root) = value.location();
+    if !document.source().has_spellings() || value.is_opaque() {
         return None;
     }
-    if let Some(spelling) = value.spelling() {
-        return Some(spelling);
-    }
 
-    let source = value.location().0.source();
-    let [start, end] = [value.span().start, value.span().end].map(|offset| source.original_offset(offset));
-    let text = source.original()?.slice(Span { start, end });
-    let is_same_value = matches!(resolve(text), PlainScalar::Json(json) if json == value.json());
-    (is_same_value && text != value.json()).then_some(text)
+    let mut edits = Vec::new();
+    for node in document.descendants(root).filter(|node| document.kind(*node) == NodeKind::Number) {
+        if let Some(spelling) = other_spelling(Cursor::at(document, node)) {
+            edits.push((document.span(node), spelling.to_owned()));
+        }
+    }
+    (!edits.is_empty()).then(|| json::edited(document, root, edits))
 }

@@ -10,6 +10,17 @@ pub enum PlainScalar {
     AmbiguousNumber,
 }
 
+impl PlainScalar {
+    /// Whether the JSON for `content` has other digits or letters, or quotes that matter to some parsers.
+    pub fn hides_spelling(&self, content: &str) -> bool {
+        match self {
+            PlainScalar::Json(json) => json != content && json != "null",
+            PlainScalar::String => matches!(content, "y" | "Y" | "n" | "N") || is_legacy_integer(content),
+            PlainScalar::AmbiguousBoolean | PlainScalar::AmbiguousNumber => true,
+        }
+    }
+}
+
 pub fn resolve(content: &str) -> PlainScalar {
     match content {
         "" | "~" | "null" | "Null" | "NULL" => PlainScalar::Json("null".to_owned()),
@@ -28,8 +39,7 @@ pub fn resolve(content: &str) -> PlainScalar {
 pub fn is_ambiguous(content: &str) -> bool {
     match resolve(content) {
         PlainScalar::Json(_) => false,
-        PlainScalar::String => matches!(content, "y" | "Y" | "n" | "N") || is_legacy_integer(content),
-        PlainScalar::AmbiguousBoolean | PlainScalar::AmbiguousNumber => true,
+        other => other.hides_spelling(content),
     }
 }
 

@@ -28,6 +28,11 @@ describe("Kubernetes", () => {
     ["oN", '"oN"'],
     ["22:22", '"22:22"'],
     ["[&mode 0644, *mode]", "[420, 420]"],
+    [
+      "[&a {m: 0644}, &b {n: off}, {x: '010', <<: [*a, *b]}]",
+      "[{m: 420}, {n: false}, {x: '010', m: 420, n: false}]",
+    ],
+    ["{<<: {m: 0644, n: 010}, m: '0644'}", "{m: '0644', n: 8}"],
     ["{on: 1}", '{"on": 1}'],
   ])("%s is %s", (written, value) => {
     const { verdict, diagnostics } = compare(widget(value), widget(written));
@@ -43,6 +48,16 @@ describe("Kubernetes", () => {
     [".inf", '".inf"'],
   ])("%s is not %s", (written, value) => {
     expect(actionOf(widget(value), widget(written))).toBe("update");
+  });
+
+  test.each([
+    ["0644", "420", "0644"],
+    ["0x1F", "31", "0x1F"],
+    ["[&mode 0600, *mode, off]", "[384,384,false]", "[0600,0600,false]"],
+    ["420", "420", undefined],
+  ])("%s has the text %s, and is spelled %s", (written, text, spelledText) => {
+    const value = compare(widget("a"), widget(written)).findings[0]?.new;
+    expect([value?.text, value?.spelledText]).toEqual([text, spelledText]);
   });
 
   test("each manifest of a stream or a List has the types, and no other document", () => {
