@@ -13,9 +13,18 @@ import type { Comparison } from "../model/report.js";
 /** Whether one input shows both sides in part, as a line diff does. */
 export const isDiff = (text: EncodedDocument): boolean => call((module) => module.isDiff(buffer(text)));
 
-/** Whether the inputs are documents to compare, even if some of their lines resemble the rows of a plan. */
-export const areYamlDocuments = (first: EncodedDocument, second?: EncodedDocument): boolean =>
-  call((module) => module.areYamlDocuments(buffer(first), second === undefined ? 0 : buffer(second)));
+/**
+ * Whether the inputs are documents to compare, even if some of their lines resemble the rows of a plan. Streams
+ * of manifests are searched for plans only for a gate.
+ */
+export const areYamlDocuments = (
+  first: EncodedDocument,
+  second?: EncodedDocument,
+  isGated = false,
+): boolean =>
+  call((module) =>
+    module.areYamlDocuments(buffer(first), second === undefined ? 0 : buffer(second), isGated),
+  );
 
 /** The text must pass {@link isDiff}. */
 export function compareDiff(diff: EncodedDocument, options: Options): Comparison {

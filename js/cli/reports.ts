@@ -61,12 +61,13 @@ async function reportsOfTwo(
   }
 
   const options = await pairOptions(request, rules);
-  const many = reportsOfMany(old, now, rules);
+  const isGated = request.gate.failOn.length > 0;
+  const many = reportsOfMany(old, now, rules, isGated);
   if (many === undefined) return alone(comparePasted(old, now, options));
 
   refusePairOptions(request, many.what);
   // A gate prints its own hint.
-  if (request.gate.failOn.length === 0 && areUnrelatedPlans(many.reports))
+  if (!isGated && areUnrelatedPlans(many.reports))
     printMessages(["note: to review these plans as separate stacks, add --stacks."]);
   return many.reports;
 }
@@ -124,10 +125,10 @@ async function pairOptions({ pair, extra }: Request, { rules, facts }: PlanOptio
 const optionName = (name: string) => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 
 /** Compares two states or two plans. Returns undefined for the documents of a single resource. */
-function reportsOfMany(old: Uint8Array, now: Uint8Array, rules: PlanOptions) {
+function reportsOfMany(old: Uint8Array, now: Uint8Array, rules: PlanOptions, isGated: boolean) {
   const changes = reviewExports(old, now, rules);
   if (changes.format !== "refused") return { what: "states", reports: alone(changes) };
-  if (areYamlDocuments(old, now)) return undefined;
+  if (areYamlDocuments(old, now, isGated)) return undefined;
 
   const [first, second] = [review(old, rules), review(now, rules)];
   const plans = [withSecretsOf(first, second), withSecretsOf(second, first)] as const;

@@ -24,7 +24,9 @@ export const isStreamObject = (conclusion: Conclusion): boolean => hasReason(con
 
 /** Whether a conclusion is about an object of a line diff or a stream, whose reader seldom maintains a provider. */
 export const isOfObject = (conclusion: Conclusion): boolean =>
-  diffSource(conclusion) !== undefined || isStreamObject(conclusion);
+  diffSource(conclusion) !== undefined ||
+  isStreamObject(conclusion) ||
+  hasReason(conclusion, "stray-documents");
 
 /** Empty unless the report is of two streams, or of a line diff with several objects. */
 export const objectsOf = (report: PlainReport): readonly ComparedObject[] =>

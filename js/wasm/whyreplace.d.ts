@@ -172,6 +172,10 @@ export class ComparisonHandle {
      */
     spellings(resource: number): any;
     /**
+     * See [`api::Comparison::stream_pairing`].
+     */
+    streamPairing(): any;
+    /**
      * A resource's outcomes with suggested rules applied.
      */
     suggested(resource: number): any;
@@ -199,7 +203,7 @@ export function allocatedBytes(): number;
 /**
  * See [`api::are_yaml_documents`]. The second input is optional.
  */
-export function areYamlDocuments(first: number, second: number): boolean;
+export function areYamlDocuments(first: number, second: number, is_gated: boolean): boolean;
 
 /**
  * Validates a rule set.
@@ -280,7 +284,7 @@ export interface InitOutput {
     readonly memory: WebAssembly.Memory;
     readonly __wbg_comparisonhandle_free: (a: number, b: number) => void;
     readonly allocatedBytes: () => number;
-    readonly areYamlDocuments: (a: number, b: number) => number;
+    readonly areYamlDocuments: (a: number, b: number, c: number) => number;
     readonly checkRules: (a: number) => [number, number, number];
     readonly checkType: (a: number, b: number, c: number) => [number, number, number];
     readonly comparisonhandle_affects: (a: number, b: number) => [number, number, number];
@@ -324,6 +328,7 @@ export interface InitOutput {
     readonly comparisonhandle_settings: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly comparisonhandle_soleDocument: (a: number) => [number, number, number];
     readonly comparisonhandle_spellings: (a: number, b: number) => [number, number, number];
+    readonly comparisonhandle_streamPairing: (a: number) => [number, number, number];
     readonly comparisonhandle_suggested: (a: number, b: number) => [number, number, number];
     readonly comparisonhandle_topLevelKeys: (a: number) => [number, number, number];
     readonly comparisonhandle_unchangedValues: (a: number, b: number) => [number, number, number];

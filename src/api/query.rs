@@ -2,7 +2,10 @@
 
 use super::comparison::{Comparison, ReviewedContent};
 use crate::advice::{Advice, PlanAdvice, pair};
-use crate::conclusion::{ComparedPair, PairDifferences, add_effects, differences_of, predict, stream_reason};
+use crate::conclusion::{
+    ComparedPair, PairDifferences, StreamPairing, add_effects, differences_of, predict, stream_pairing,
+    stream_reasons,
+};
 use crate::impact::assess;
 use crate::input::objects::StreamPart;
 use crate::model::Section;
@@ -37,7 +40,7 @@ impl Comparison {
         self.content.read(|content| match content {
             ReviewedContent::Pair(pair) => {
                 let mut conclusion = conclude(&pair.differences(&pair.shown().resource()));
-                conclusion.reasons.extend(stream_reason(pair));
+                conclusion.reasons.extend(stream_reasons(pair));
                 pair.with_assumption(Conclusion { reading: reading_of(pair), ..conclusion })
             }
             ReviewedContent::Refused(..) => Conclusion::unread(),
@@ -56,6 +59,17 @@ impl Comparison {
                 !pair.objects.is_empty() || pair.stated.documents().stream == Some(StreamPart::Paired);
             has_objects.then(|| pair.objects.iter().map(|each| each.name.clone()).collect())
         })
+    }
+
+    /// Returns what a gate must know about two streams of manifests. Its names must never be displayed.
+    pub fn stream_pairing(&self) -> Option<StreamPairing> {
+        let mut found = None;
+        self.content.read(|content| {
+            if let ReviewedContent::Pair(pair) = content {
+                found = stream_pairing(pair);
+            }
+        });
+        found
     }
 
     /// Returns the new document with the conclusion's fix applied. It has the new document's own secrets, but none from the old one.
@@ -126,6 +140,11 @@ impl Comparison {
         self.read_plan(resource, |plan, id| {
             let change = plan.change(id);
             found = change.map(|change| (change.address.clone(), change.previous_address.clone()));
+        });
+        self.content.read(|content| {
+            if let ReviewedContent::Pair(pair) = content {
+                found = pair.stated.documents().object_name.as_deref().map(|name| (name.to_owned(), None));
+            }
         });
         found
     }

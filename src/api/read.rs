@@ -17,6 +17,7 @@ use crate::report::ExtraInputs;
 use crate::schema::{DetectedFormat, Diagnostic, Format, Input, Options, Report, Resource};
 use crate::syntax;
 use crate::tools::cloudformation::{context::TemplateContext, stack};
+use crate::tools::kubernetes::helm;
 use crate::tools::terraform::hcl;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Document, Limits, LineIndex, ParseFailure, Source};
@@ -35,8 +36,10 @@ fn read_both(
 ) -> [Result<Document, ParseFailure>; 2] {
     let is_live = (0..2).all(|side| are_objects[side] || texts[side] == b"null");
     let read = if is_live { pulumi_value::read_both_live } else { pulumi_value::read_both };
-    read(texts, limits)
-        .map(|read| read.or_else(|failure| syntax::recover(failure, limits)).map_err(hcl::explain_failure))
+    read(texts, limits).map(|read| {
+        let read = read.or_else(|failure| syntax::recover(failure, limits));
+        read.map_err(hcl::explain_failure).map_err(helm::explain_failure)
+    })
 }
 
 fn whole_documents(
@@ -140,7 +143,7 @@ impl Comparison {
         match dispatch::read(plan, read_options(&options)).map(|plan| with_inferred_types(plan, &options)) {
             Ok(plan) => Comparison::of_plan(plan, rules, options),
             Err(failure) => {
-                let mut diagnostics = read_errors(failure);
+                let mut diagnostics = read_errors(helm::explain_failure(failure));
                 diagnostics.extend(rules.map(check_rules).unwrap_or_default());
                 Comparison::refused_with(diagnostics, None)
             }

@@ -25,6 +25,8 @@ pub struct ComparedPair {
 
 pub struct NamedComparison {
     pub name: String,
+    /// Its index among all objects of the input, including the unchanged ones.
+    pub position: usize,
     pub pair: Rc<ComparedPair>,
 }
 

@@ -4,6 +4,7 @@ use super::differences::PairDifferences;
 use crate::providers::facts::kubernetes::{added_namespace, kind_of, stored_data};
 use crate::schema::{Action, ChangeKind, KeyReason, KeyReasonKind, Prediction, ReasonDetail};
 use crate::syntax::cursor::Cursor;
+use crate::tools::kubernetes::helm::{is_hook, is_kept};
 use json_diff::path::{Path, Step};
 
 pub fn manifest_reasons(differences: &PairDifferences, expected: &Prediction) -> Vec<KeyReason> {
@@ -18,6 +19,16 @@ pub fn manifest_reasons(differences: &PairDifferences, expected: &Prediction) ->
         Action::Replace => replacement_reasons(differences, new),
         _ => Vec::new(),
     };
+
+    // An excerpt may omit the annotation that keeps the object.
+    let becomes_hook = old.is_map() && is_hook(new) && differences.excerpt().is_none();
+    if becomes_hook && !is_kept(old) {
+        reasons.push(KeyReason::of_resource(KeyReasonKind::HelmDeletes));
+        // The fix for a replacement names its data.
+        if expected.action != Action::Replace {
+            reasons.extend(deletion_reasons(differences, old));
+        }
+    }
 
     if added_namespace(old, new).is_some() {
         let namespace = differences
@@ -42,7 +53,7 @@ fn deletion_reasons(differences: &PairDifferences, old: Cursor) -> Vec<KeyReason
     if let Some(data) = data_of_object(differences) {
         reasons.push(KeyReason::of_resource(KeyReasonKind::StoredData).with(ReasonDetail::Fact(data)));
     }
-    if is_hook(old) || annotation(old, "helm.sh/resource-policy").is_some_and(|policy| policy == "keep") {
+    if is_kept(old) {
         reasons.push(KeyReason::of_resource(KeyReasonKind::HelmKeeps));
     }
     reasons
@@ -69,12 +80,4 @@ fn replacement_reasons(differences: &PairDifferences, new: Cursor) -> Vec<KeyRea
 
 fn is_metadata(path: &Path, name: &str) -> bool {
     matches!(&path.0[..], [Step::Key(outer), Step::Key(key)] if outer == "metadata" && key == name)
-}
-
-fn is_hook(manifest: Cursor) -> bool {
-    annotation(manifest, "helm.sh/hook").is_some()
-}
-
-fn annotation(manifest: Cursor, name: &str) -> Option<String> {
-    manifest.get("metadata")?.get("annotations")?.text_of(name)
 }

@@ -4,12 +4,15 @@ use super::inferred::{ComparedPair, NamedComparison};
 use super::verdict::predictions;
 use crate::diff::decide::{Documents, PairRules};
 use crate::input::objects::{InputObject, PairingObstacle, StreamPart};
+use crate::normalize::is_empty;
 use crate::providers::facts::kubernetes::is_live_object;
 use crate::report::{ExtraInputs, ReviewedPair, is_for_list};
-use crate::schema::{KeyReason, KeyReasonKind, Options, PredictedVerdict, ReasonDetail};
+use crate::schema::{
+    Classification, KeyReason, KeyReasonKind, OldIs, Options, PredictedVerdict, ReasonDetail,
+};
 use crate::secrets::SecretTexts;
 use crate::syntax::cursor::Cursor;
-use json_diff::json::{Document, quoted};
+use json_diff::json::{Document, NodeId, NodeKind, quoted};
 use json_diff::kinds::Dialect;
 use std::rc::Rc;
 
@@ -37,38 +40,68 @@ pub fn with_objects(
     let is_stream = whole.documents().stream.is_some();
 
     // In a list, a Secret's paths are secret in every element. The objects of a stream must not inherit that.
-    let of_objects = Rc::new(secrets_of(&reviewed));
+    let of_objects = Rc::new(secrets_of(&reviewed, whole.documents()));
     let mut of_all = SecretTexts::clone(&of_objects);
     of_all.extend(whole.secret_texts());
     let of_all = Rc::new(of_all);
     let secrets = if is_stream { &of_objects } else { &of_all };
 
     let mut listed = Vec::new();
-    for (object, pair) in objects.iter().zip(reviewed) {
+    for (position, (object, pair)) in objects.iter().zip(reviewed).enumerate() {
         let pair = ComparedPair::new(pair.with_secrets(secrets), Vec::new());
         if !is_stream || differs(&pair) {
-            listed.push(NamedComparison { name: object.name.clone(), pair: Rc::new(pair) });
+            listed.push(NamedComparison { name: object.name.clone(), position, pair: Rc::new(pair) });
         }
     }
     ComparedPair::new(whole.with_secrets(&of_all), listed)
 }
 
 /// Marks the conclusion on two streams, or on one of their objects.
-pub fn stream_reason(pair: &ComparedPair) -> Option<KeyReason> {
-    let documents = pair.stated.documents();
-    match documents.stream? {
-        StreamPart::Paired => {
-            let unchanged = documents.objects.as_ref()?.len() - pair.objects.len();
-            Some(KeyReason::of_resource(KeyReasonKind::Stream).with(ReasonDetail::Count(unchanged)))
+pub fn stream_reasons(pair: &ComparedPair) -> Vec<KeyReason> {
+    match pair.stated.documents().stream {
+        Some(StreamPart::Paired) => {
+            vec![
+                KeyReason::of_resource(KeyReasonKind::Stream)
+                    .with(ReasonDetail::Count(unchanged_count(pair))),
+            ]
         }
-        StreamPart::Object => {
-            let kind = [&documents.new, &documents.old]
-                .into_iter()
-                .find_map(|side| Cursor::root(side).text_of("kind"))?;
-            Some(KeyReason::of_resource(KeyReasonKind::StreamObject).with(ReasonDetail::Name(kind)))
-        }
-        StreamPart::Unpaired(_) => None,
+        Some(StreamPart::Object) => object_reasons(&pair.stated),
+        Some(StreamPart::Strays) => vec![KeyReason::of_resource(KeyReasonKind::StrayDocuments)],
+        Some(StreamPart::Unpaired(_)) | None => Vec::new(),
     }
+}
+
+fn unchanged_count(whole: &ComparedPair) -> usize {
+    let is_manifest = |part: &Option<StreamPart>| *part == Some(StreamPart::Object);
+    let all =
+        whole.stated.documents().objects.iter().flat_map(|all| all.iter()).map(InputObject::stream_part);
+    let differing = whole.objects.iter().map(|each| each.pair.stated.documents().stream);
+    all.filter(is_manifest).count() - differing.filter(is_manifest).count()
+}
+
+fn object_reasons(object: &ReviewedPair) -> Vec<KeyReason> {
+    let [old, new] = [&object.documents().old, &object.documents().new].map(|side| Cursor::root(side));
+    let kind = new.text_of("kind").or_else(|| old.text_of("kind")).unwrap_or_default();
+    let mut reasons =
+        vec![KeyReason::of_resource(KeyReasonKind::StreamObject).with(ReasonDetail::Name(kind))];
+
+    if is_live_object(old) {
+        reasons.push(KeyReason::of_resource(KeyReasonKind::LiveOld));
+        return reasons;
+    }
+
+    let reviewed = object.resource();
+    for (_, context) in reviewed.decision().contexts(|site| site.classification == Classification::Computed) {
+        if !context.old.is_some_and(|node| has_value(context.documents.old, node)) {
+            reasons.push(KeyReason::at(&context.path(), KeyReasonKind::EmptyKey));
+        }
+    }
+    reasons
+}
+
+/// `0` and `false` are values, but `{"limits": {}}` has none.
+fn has_value(document: &Document, root: NodeId) -> bool {
+    document.descendants(root).any(|node| document.kind(node) != NodeKind::Map && !is_empty(document, node))
 }
 
 /// Paired objects are compared one by one, unless the rules or options refer to the whole list.
@@ -105,18 +138,20 @@ fn describe_one_resource(options: &Options) -> bool {
 
 fn compare(object: &InputObject, rules: Option<&[u8]>, options: &Options) -> ReviewedPair {
     let [old, new] = object.documents.clone();
-    let stream = object.excerpt.is_none().then_some(StreamPart::Object);
+    let stream = object.stream_part();
+    let are_strays = stream == Some(StreamPart::Strays);
 
     // An unchanged manifest is only read for its secrets.
     let is_unchanged = stream.is_some() && are_written_alike(&old, &new);
-    let facts = if is_unchanged { None } else { options.facts.clone() };
+    let facts = if is_unchanged || are_strays { None } else { options.facts.clone() };
+    let old_is = if are_strays { Some(OldIs::Inputs) } else { options.old_is };
     let reveal = options.reveal.iter().filter_map(|path| inside(path, &object.name)).collect();
 
     let object_name = Some(Rc::from(object.name.as_str()));
     let documents =
         Documents { excerpt: object.excerpt.clone(), object_name, stream, ..Documents::new(old, new) };
     let extra = ExtraInputs { rules: rules.map(<[u8]>::to_vec), ..ExtraInputs::default() };
-    ReviewedPair::new(documents, extra, None, Options { reveal, facts, ..options.clone() })
+    ReviewedPair::new(documents, extra, None, Options { old_is, reveal, facts, ..options.clone() })
 }
 
 fn are_written_alike(old: &Document, new: &Document) -> bool {
@@ -133,13 +168,32 @@ fn inside(path: &str, name: &str) -> Option<String> {
     Some(inner.to_owned())
 }
 
-fn secrets_of(objects: &[ReviewedPair]) -> SecretTexts {
+fn secrets_of(objects: &[ReviewedPair], whole: &Documents) -> SecretTexts {
     let mut secrets = SecretTexts::default();
     for object in objects {
         secrets.extend(object.secret_texts());
-        secrets.extend(object.resource().credentials());
+
+        let reviewed = object.resource();
+        for side in [&reviewed.documents.old, &reviewed.documents.new] {
+            secrets.add_credentials(side, side.root(), reviewed.decision().plan_metadata.wrapper_kind);
+        }
+        if object.documents().stream == Some(StreamPart::Strays) {
+            add_stray_data(&mut secrets, object.documents());
+        }
     }
+
+    secrets.add_reused_settings(&whole.old);
+    secrets.add_reused_settings(&whole.new);
     secrets
+}
+
+/// A stray may be the rest of a Secret, whose `data` is in Base64.
+fn add_stray_data(secrets: &mut SecretTexts, strays: &Documents) {
+    for side in [&strays.old, &strays.new] {
+        for data in Cursor::root(side).elements().filter_map(|stray| stray.get("data")) {
+            secrets.add_marked(data, true);
+        }
+    }
 }
 
 /// Any difference between two written manifests is an edit, even in a key that is not compared. A live object always has some.

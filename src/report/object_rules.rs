@@ -41,7 +41,7 @@ fn pattern_in_objects(rule: &Rule, documents: &Documents) -> Path {
         .unwrap_or_else(|| rule.pattern.clone())
 }
 
-/// Extends the redaction rules of each object to the whole list.
+/// Extends the redaction rules of each object to a list of documents.
 pub fn with_stream_secrets(rules: Rc<Rules>, documents: &Documents) -> Rc<Rules> {
     if matches!(documents.stream, None | Some(StreamPart::Object)) {
         return rules;
@@ -56,6 +56,14 @@ pub fn with_stream_secrets(rules: Rc<Rules>, documents: &Documents) -> Rc<Rules>
             copies.push((Path([prefix, &pattern.0].concat()), vec![Term::new(secret, "")]));
         }
     }
+
+    // A paste can start in the middle of a Secret.
+    if documents.stream == Some(StreamPart::Strays) {
+        for key in ["data", "stringData"] {
+            copies
+                .push((Path(vec![Step::AnyElement, Step::Key(key.to_owned())]), vec![Term::new(secret, "")]));
+        }
+    }
     Rc::new(Rules::clone(&rules).before(copies))
 }
 
@@ -64,7 +72,7 @@ pub fn is_used_in_stream(rule: &Rule, documents: &Documents) -> bool {
     let is_copy = rule.span == Span::default();
     match documents.stream {
         None => false,
-        Some(StreamPart::Object) => true,
+        Some(StreamPart::Object | StreamPart::Strays) => true,
         Some(StreamPart::Unpaired(_)) => is_copy,
         Some(StreamPart::Paired) => {
             let pattern = pattern_in_objects(rule, documents);

@@ -549,20 +549,32 @@ fn display_context(
 ) -> DisplayContext {
     let searches_state = state_search != StateSearch::Skip;
     let mut lacks_state_secrets = searches_state;
-    let unread =
-        documents.excerpt.as_ref().map(|excerpt| unread_secrets(excerpt, decision.differences.rules()));
+    let rules = decision.differences.rules();
+    let unread = documents.excerpt.as_ref().map(|excerpt| unread_secrets(excerpt, rules));
     let mut texts = unread.unwrap_or_default();
 
     let compared =
         [&documents.old, &documents.new].map(|document| (document, state_search == StateSearch::All));
     let others = other_documents.iter().flatten().map(|document| (*document, searches_state));
-    for (document, needs_search) in compared.into_iter().chain(others) {
+    let all = compared.into_iter().chain(others);
+    for (document, needs_search) in all.clone() {
         texts.add_listed(document, &decision.plan_metadata.secrets, None);
-        texts.add_of(document, decision.differences.rules());
-        if needs_search && may_have_state_secrets(document) {
-            lacks_state_secrets = false;
+        if !needs_search || !may_have_state_secrets(document) {
+            texts.add_of(document, rules);
+            continue;
+        }
+
+        lacks_state_secrets = false;
+        if documents.excerpt.is_none() {
+            texts.add_except_settings(document, rules);
+        } else {
+            // The omitted lines may use a setting as a credential.
+            texts.add_of(document, rules);
             texts.add_state(document);
         }
+    }
+    for (document, _) in all {
+        texts.add_reused_settings(document);
     }
 
     DisplayContext { secret_texts: Rc::new(texts), lacks_state_secrets, ..DisplayContext::default() }

@@ -156,5 +156,13 @@ words! { (test)
         Stream = "stream",
         /// The input is one object of such streams. The path is empty, and the detail is its kind.
         StreamObject = "stream-object",
+        /// The input is those documents of such streams that are not manifests. The path is empty.
+        StrayDocuments = "stray-documents",
+        /// The object becomes a hook, so Helm deletes it from the release. The path is empty.
+        HelmDeletes = "helm-deletes",
+        /// The old object of a stream was read from a cluster. The path is empty.
+        LiveOld = "live-old",
+        /// A key of a stream's object is not compared, and has no value in Old.
+        EmptyKey = "empty-key",
     }
 }

@@ -2,6 +2,7 @@
 
 mod addresses;
 mod masking;
+mod settings;
 mod state;
 mod tables;
 mod texts;

@@ -4,6 +4,8 @@
 //! Also finds the data of Kubernetes Secrets, secrets in the output of `pulumi config --json`, and the inputs of Pulumi's secret outputs.
 
 use crate::providers::quirks::UNMARKED_SECRETS;
+use crate::secret_names::mentions_password;
+use crate::syntax::cursor::Cursor;
 use crate::tools::pulumi::secret_outputs::marked_outputs;
 use json_diff::json::{self, Document, Needles, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
@@ -46,6 +48,8 @@ pub struct StateSecret {
     pub redacts_keys: bool,
     /// Whether its strings are encoded, like the `data` of a Secret.
     pub is_base64: bool,
+    /// Whether it is in a Secret whose keys say what they hold. In `db-passwords`, they say whose it is.
+    pub may_hold_settings: bool,
 }
 
 pub fn may_have_state_secrets(document: &Document) -> bool {
@@ -235,6 +239,7 @@ impl SecretSearch<'_> {
                 node,
                 redacts_keys: true,
                 is_base64: false,
+                may_hold_settings: false,
             });
         }
     }
@@ -260,12 +265,16 @@ impl SecretSearch<'_> {
         // `kubectl apply` copies the whole manifest into this annotation.
         const LAST_APPLIED: &[&str] =
             &["metadata", "annotations", "kubectl.kubernetes.io/last-applied-configuration"];
+        let name = Cursor::at(self.document, secret).get("metadata").and_then(|each| each.text_of("name"));
+        let may_hold_settings = name.is_some_and(|name| !mentions_password(&name));
+
         for keys in [LAST_APPLIED, &["data"], &["stringData"]] {
             let count = self.found.len();
             self.add_if_present(secret, keys);
             if let Some(found) = self.found.get_mut(count) {
                 found.redacts_keys = false;
                 found.is_base64 = keys == ["data"];
+                found.may_hold_settings = may_hold_settings;
             }
         }
     }
@@ -283,6 +292,7 @@ impl SecretSearch<'_> {
             node,
             redacts_keys: true,
             is_base64: false,
+            may_hold_settings: false,
         });
     }
 

@@ -203,6 +203,12 @@ impl ComparisonHandle {
         to_js(&self.0.object_names())
     }
 
+    /// See [`api::Comparison::stream_pairing`].
+    #[wasm_bindgen(js_name = streamPairing)]
+    pub fn stream_pairing(&self) -> Answer {
+        to_js(&self.0.stream_pairing())
+    }
+
     /// See [`api::Comparison::object`].
     pub fn object(&self, index: usize) -> ComparisonHandle {
         ComparisonHandle(self.0.object(index).expect_throw("no such object"))
@@ -398,8 +404,9 @@ pub fn detect(text: u32) -> Answer {
 
 /// See [`api::are_yaml_documents`]. The second input is optional.
 #[wasm_bindgen(js_name = areYamlDocuments)]
-pub fn are_yaml_documents(first: u32, second: u32) -> bool {
-    api::are_yaml_documents([first, second].into_iter().filter_map(optional).collect())
+pub fn are_yaml_documents(first: u32, second: u32, is_gated: bool) -> bool {
+    let inputs = [first, second].into_iter().filter_map(optional).collect();
+    if is_gated { api::are_yaml_documents(inputs) } else { api::are_yaml_documents_to_show(inputs) }
 }
 
 /// See [`api::is_diff`].

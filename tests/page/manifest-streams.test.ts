@@ -77,3 +77,16 @@ test.each([
     expect(await shown.page.getByText(/^Added values: \d+$/).isVisible()).toBe(!isVisible);
   },
 );
+
+test("other documents come last without a verdict, and numbers keep their spelling", async () => {
+  const shown = await site.page();
+  const stream = (version: string, mode: string) =>
+    `Pulled: ferry-${version}\n---\napiVersion: v1\nkind: Boat\nmetadata: {name: ferry}\nmode: ${mode}\n`;
+  await shown.compare(stream("1", "0644"), stream("2", "0600"));
+
+  const titles = shown.page.locator(".object h2");
+  await expect.poll(() => titles.locator("code").allInnerTexts()).toEqual(["Boat ferry", "Other documents"]);
+  expect((await titles.last().innerText()).trim()).toBe("Other documents");
+  expect(await shown.page.locator(".object").first().innerText()).toMatch(/0644.*0600/s);
+  expect(await violations(shown)).toEqual([]);
+});

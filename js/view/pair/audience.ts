@@ -3,9 +3,13 @@
 import { withCurrentNames } from "../../bridge/options.js";
 import { liveSource } from "../../bridge/source.js";
 import { conclusionOf } from "../../model/conclusion.js";
-import { isOfObject } from "../../model/line-diff.js";
+import { isOfObject, isStreamObject } from "../../model/line-diff.js";
 import type { ComparedResource, PlainReport } from "../../model/report.js";
+import { decodeText } from "../../text/decode.js";
 import type { VerdictOptions, ViewOptions } from "../types.js";
+
+const isEmptyFile = (rules: unknown): boolean =>
+  rules instanceof Uint8Array && decodeText(rules).trim() === "{}";
 
 /** Rules or `--verbose` ask for all advice, and `--old-is state` for that about API responses. */
 export function audienceOf(
@@ -15,7 +19,9 @@ export function audienceOf(
 ): Pick<VerdictOptions, "isForUser" | "advisesOnResponses"> {
   // The page always passes its rules, even if they are empty.
   const { rules = "{}", oldIs } = withCurrentNames(liveSource(report)?.options ?? {});
-  const wantsRules = verbose || rules !== "{}" || resource.coverage?.hasCostRules === true;
+  const areOnlyForGate = isStreamObject(conclusionOf(resource)) && isEmptyFile(rules);
+  const hasRules = rules !== "{}" && !areOnlyForGate;
+  const wantsRules = verbose || hasRules || resource.coverage?.hasCostRules === true;
 
   // A saved report has no options, but counts the keys that this one skips.
   const isOldState = oldIs === "state" || resource.counts.unmanaged > 0;

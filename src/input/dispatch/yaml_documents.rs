@@ -15,18 +15,42 @@ use crate::syntax::{self, cursor::Cursor};
 use crate::tools::TOOLS;
 use crate::tools::common::copied;
 use crate::tools::common::decode::{DecodedInput, decode};
+use crate::tools::kubernetes::{has_only_manifests, is_stream};
 use crate::tools::terraform::{formats::HCL, has_own_notation, lone_change};
 use json_diff::json::{Limits, NodeKind};
 
 /// Whether all inputs are valid mappings, or streams or lists of them, without any tool's output. JSON counts only beside YAML.
 pub fn are_yaml_documents(inputs: Vec<Vec<u8>>) -> bool {
+    are_documents(inputs, true)
+}
+
+/// The same for a report without a gate, which does not search streams of manifests. The search is slow, and
+/// could only find plan text that parses as a part of a manifest.
+pub fn are_yaml_documents_to_show(inputs: Vec<Vec<u8>>) -> bool {
+    are_documents(inputs, false)
+}
+
+fn are_documents(inputs: Vec<Vec<u8>>, searches_streams: bool) -> bool {
     let decoded: Option<Vec<DecodedInput>> = inputs.into_iter().map(|bytes| decode(bytes).ok()).collect();
     let Some(inputs) = decoded else { return false };
+    if !inputs.iter().any(|input| starts_as_yaml(&input.text)) {
+        return false;
+    }
 
     // Parsing comes first, because it rules out nearly every plan within a few lines.
-    inputs.iter().any(|input| starts_as_yaml(&input.text))
-        && inputs.iter().all(|input| has_only_mappings(&input.text))
-        && !inputs.into_iter().any(has_tool_output)
+    let (mut has_stream, mut are_manifests) = (false, true);
+    for input in &inputs {
+        let Ok(document) = syntax::read(input.text.as_str().into(), Limits::default()) else { return false };
+        let root = Cursor::root(&document);
+        if !has_only_mappings(root) {
+            return false;
+        }
+        has_stream |= is_stream(root);
+        are_manifests &= has_only_manifests(root);
+    }
+
+    let skips_search = has_stream && are_manifests && !searches_streams;
+    skips_search || !inputs.into_iter().any(has_tool_output)
 }
 
 fn starts_as_yaml(text: &str) -> bool {
@@ -34,9 +58,7 @@ fn starts_as_yaml(text: &str) -> bool {
     !syntax::embedded::holds_json(text) && syntax::is_yaml(syntax::without_fence(text))
 }
 
-fn has_only_mappings(text: &str) -> bool {
-    let Ok(document) = syntax::read(text.into(), Limits::default()) else { return false };
-    let root = Cursor::root(&document);
+fn has_only_mappings(root: Cursor) -> bool {
     if root.kind() == NodeKind::List { root.elements().all(is_mapping) } else { is_mapping(root) }
 }
 

@@ -15,7 +15,7 @@ mod secrets;
 pub use header::{DiffSource, KubernetesName, LineDiffHeader};
 pub use line_diff::{outranks_plan_fragment, outside_hunks};
 pub use loose::read_pasted;
-pub use pair::{Excerpt, ExcerptPair, InputObject};
+pub use pair::{Excerpt, ExcerptPair, InputObject, edited_source};
 
 use crate::tools::common::copied;
 use crate::tools::common::decode::decode;

@@ -1,8 +1,9 @@
 //! Recognizes Kubernetes manifests and ignores their server-set fields.
 
+pub mod helm;
 mod stream;
 
-pub use stream::{ManifestPair, PairingObstacle, pair_streams};
+pub use stream::{PairedStreams, PairingObstacle, has_only_manifests, is_stream, pair_streams};
 
 use crate::providers::facts::kubernetes::built_in_kind;
 use crate::rules::{Rules, SERVER_FIELD, Scope, Term, Word};
@@ -92,8 +93,10 @@ pub fn is_object(value: Cursor) -> bool {
 
 /// A custom kind can end in `List` too, but its objects have a name.
 fn is_list(manifest: Cursor) -> bool {
+    let kind = manifest.text_of("kind").unwrap_or_default();
+    let is_built_in = kind == "List" && manifest.text_of("apiVersion").as_deref() == Some("v1");
     let has_name = manifest.get("metadata").is_some_and(|metadata| metadata.get("name").is_some());
-    !has_name && manifest.text_of("kind").is_some_and(|kind| kind.ends_with("List"))
+    is_built_in || (!has_name && kind.ends_with("List"))
 }
 
 pub fn is_manifest(value: Cursor) -> bool {

@@ -6,28 +6,73 @@
 //! Ingress (extensions) gate        Ingress (networking.k8s.io) yard/gate    each is the other's only match
 //! ConfigMap yard/horn                                                       removed
 //!                                  ConfigMap yard/bell                      added, even if it has the same data
+//! Pulled: registry/yard:1.4.0                                               a stray, which is no manifest
 //! ```
 
-use super::{is_list, is_manifest};
-use crate::providers::facts::kubernetes::namespace_of;
-use crate::syntax::cursor::Cursor;
+use super::helm::{hook_events, is_hook};
+use super::{is_list, is_manifest, is_object};
+use crate::providers::facts::kubernetes::{is_live_object, namespace_of};
+use crate::syntax::cursor::{Cursor, documents};
 use json_diff::json::{Document, NodeKind};
 use std::collections::BTreeMap;
 
 /// The group from which Deployments, Ingresses and other kinds have moved.
 const RETIRED_GROUP: &str = "extensions";
 
+pub struct PairedStreams<'d> {
+    /// New's objects in order, and then the removed ones.
+    pub pairs: Vec<ManifestPair<'d>>,
+    /// The other documents of Old and of New.
+    pub strays: [Vec<Cursor<'d>>; 2],
+}
+
+impl PairedStreams<'_> {
+    /// Why the pairs may not be all that changes.
+    pub fn gate_obstacle(&self) -> Option<&'static str> {
+        let side = |index: usize| self.pairs.iter().filter_map(move |pair| pair.sides[index]);
+        let (old, new) = (|| side(0), || side(1));
+
+        if old().next().is_none() {
+            Some("Old has no manifest")
+        } else if new().next().is_none() {
+            Some("New has no manifest")
+        } else if self.strays.iter().any(|strays| !strays.is_empty()) {
+            Some("a document is not a manifest")
+        } else if old().chain(new()).any(holds_manifests) {
+            Some("the manifests in an object's `items` are not paired")
+        } else if old().any(is_live_object) {
+            Some("Old was read from a cluster, so it may lack some of the applied objects")
+        } else {
+            None
+        }
+    }
+}
+
+/// The items of a typed list may omit their kind.
+fn holds_manifests(object: Cursor) -> bool {
+    object.elements_of("items").any(|item| is_manifest(item) || item.has("metadata"))
+}
+
 /// One object, in either stream or in both.
 pub struct ManifestPair<'d> {
     /// For example `ConfigMap yard/horn`.
     pub name: String,
+    pub kind: String,
+    /// The old name, if the identities differ and are only each other's sole match.
+    pub guessed_from: Option<String>,
     pub sides: [Option<Cursor<'d>>; 2],
+}
+
+impl ManifestPair<'_> {
+    pub fn changes_hook(&self) -> bool {
+        matches!(self.sides, [Some(old), Some(new)] if hook_events(old) != hook_events(new))
+    }
 }
 
 /// Why two streams are compared as lists.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum PairingObstacle {
-    OtherDocument,
+    Unreadable,
     Unnamed,
     Duplicate,
     RuleForList,
@@ -36,45 +81,73 @@ pub enum PairingObstacle {
 
 impl PairingObstacle {
     pub fn note(self) -> String {
-        let reason = match self {
-            Self::OtherDocument => "a document is no manifest",
+        format!("The objects are not paired by name, because {}.", self.reason())
+    }
+
+    pub fn reason(self) -> &'static str {
+        match self {
+            Self::Unreadable => "a document cannot be read by itself",
             Self::Unnamed => "an object has no name, as with `generateName`",
             Self::Duplicate => "an object occurs twice",
             Self::RuleForList => "a rule's path starts with `[`, `*` or `items`",
             Self::OptionForResource => "an option for a single resource is set",
-        };
-        format!("The objects are not paired by name, because {reason}.")
+        }
     }
 }
 
-/// Returns New's objects in order, and then the removed ones. `None` unless a side is a stream with a manifest.
-pub fn pair_streams(documents: [&Document; 2]) -> Option<Result<Vec<ManifestPair<'_>>, PairingObstacle>> {
+/// `None` unless a side is a stream, and a side has a manifest.
+pub fn pair_streams(documents: [&Document; 2]) -> Option<Result<PairedStreams<'_>, PairingObstacle>> {
     let roots = documents.map(Cursor::root);
     if !roots.into_iter().any(is_stream) {
         return None;
     }
 
     let [old, new] = roots.map(entries);
-    old.iter().chain(&new).any(|entry| is_manifest(*entry)).then(|| pair(&old, &new))
+    if old.manifests.is_empty() && new.manifests.is_empty() {
+        return None;
+    }
+
+    let strays = [old.strays, new.strays];
+    Some(pair(&old.manifests, &new.manifests).map(|pairs| PairedStreams { pairs, strays }))
 }
 
-fn is_stream(root: Cursor) -> bool {
+pub fn is_stream(root: Cursor) -> bool {
     root.kind() == NodeKind::List || (is_manifest(root) && is_list(root))
 }
 
-/// The documents of a stream, with the items of each `List` in its place.
-fn entries(root: Cursor) -> Vec<Cursor> {
-    let documents = if root.kind() == NodeKind::List { root.elements().collect() } else { vec![root] };
+pub fn has_only_manifests(root: Cursor) -> bool {
+    let StreamEntries { manifests, strays } = entries(root);
+    !manifests.is_empty() && strays.is_empty()
+}
 
-    let mut entries = Vec::new();
-    for document in documents {
-        if is_manifest(document) && is_list(document) && !document.is_no_list("items") {
-            entries.extend(document.elements_of("items"));
+#[derive(Default)]
+struct StreamEntries<'d> {
+    manifests: Vec<Cursor<'d>>,
+    strays: Vec<Cursor<'d>>,
+}
+
+/// The documents of a stream, with the items of each `List` in its place.
+fn entries(root: Cursor) -> StreamEntries {
+    let mut pending = documents(&[root]);
+    pending.reverse();
+
+    let mut entries = StreamEntries::default();
+    while let Some(document) = pending.pop() {
+        if stands_for_items(document) {
+            pending.extend(document.elements_of("items").rev());
+        } else if is_object(document) && document.text_of("kind").is_some() {
+            entries.manifests.push(document);
         } else if document.kind() != NodeKind::Null {
-            entries.push(document);
+            entries.strays.push(document);
         }
     }
     entries
+}
+
+/// Helm takes all items of a list that is a hook out of the release, which the items do not show.
+fn stands_for_items(document: Cursor) -> bool {
+    let has_items = document.has("items") && !document.is_no_list("items");
+    has_items && is_manifest(document) && is_list(document) && !is_hook(document)
 }
 
 fn pair<'d>(old: &[Cursor<'d>], new: &[Cursor<'d>]) -> Result<Vec<ManifestPair<'d>>, PairingObstacle> {
@@ -84,11 +157,15 @@ fn pair<'d>(old: &[Cursor<'d>], new: &[Cursor<'d>]) -> Result<Vec<ManifestPair<'
     let mut unpaired: Vec<Option<Cursor>> = old.iter().copied().map(Some).collect();
     let mut pairs = Vec::new();
     for ((identity, manifest), partner) in new_ids.iter().zip(new).zip(partners) {
-        let partner = partner.and_then(|index| unpaired[index].take());
-        pairs.push(ManifestPair { name: identity.title(), sides: [partner, Some(*manifest)] });
+        let other_identity = partner.map(|index| &old_ids[index]).filter(|old| *old != identity);
+        let sides = [partner.and_then(|index| unpaired[index].take()), Some(*manifest)];
+        pairs.push(ManifestPair {
+            guessed_from: other_identity.map(ObjectIdentity::title),
+            ..identity.pair(sides)
+        });
     }
     for (identity, removed) in old_ids.iter().zip(unpaired).filter(|(_, manifest)| manifest.is_some()) {
-        pairs.push(ManifestPair { name: identity.title(), sides: [removed, None] });
+        pairs.push(identity.pair([removed, None]));
     }
     Ok(pairs)
 }
@@ -104,18 +181,18 @@ struct ObjectIdentity {
 
 impl ObjectIdentity {
     fn of(manifest: Cursor) -> Result<ObjectIdentity, PairingObstacle> {
-        if !is_manifest(manifest) {
-            return Err(PairingObstacle::OtherDocument);
-        }
-
         let version = manifest.text_of("apiVersion").unwrap_or_default();
         let name = manifest.get("metadata").and_then(|metadata| metadata.get("name")?.written());
         Ok(ObjectIdentity {
-            kind: manifest.text_of("kind").ok_or(PairingObstacle::OtherDocument)?,
+            kind: manifest.text_of("kind").unwrap_or_default(),
             name: name.filter(|name| !name.is_empty()).ok_or(PairingObstacle::Unnamed)?,
             group: version.split_once('/').map_or("", |(group, _)| group).to_owned(),
             namespace: namespace_of(manifest),
         })
+    }
+
+    fn pair<'d>(&self, sides: [Option<Cursor<'d>>; 2]) -> ManifestPair<'d> {
+        ManifestPair { name: self.title(), kind: self.kind.clone(), guessed_from: None, sides }
     }
 
     fn title(&self) -> String {

@@ -6,7 +6,7 @@ use whyreplace::schema::UnlistedKind;
 /// An accessor's output, for one resource if it takes one.
 pub type Accessor = fn(&Comparison, u32) -> String;
 
-pub const ACCESSORS: [(&str, Accessor); 43] = [
+pub const ACCESSORS: [(&str, Accessor); 44] = [
     ("object_names", |comparison, _| format!("{:?}", comparison.object_names())),
     ("object", |comparison, _| format!("{:?}", comparison.object(0).map(|object| object.findings(0)))),
     ("is_unchanged", |comparison, id| comparison.is_unchanged(id).to_string()),
@@ -59,6 +59,8 @@ pub const ACCESSORS: [(&str, Accessor); 43] = [
     }),
     // It returns the new document's own secrets by design. tests/package/pairs/pair-fix.test.ts checks that it has none of the old one.
     ("corrected_new", |comparison, _| comparison.corrected_new().is_some().to_string()),
+    // Its names are only matched. tests/package/pairs/stream-gates.test.ts checks that a gate prints none.
+    ("stream_pairing", |comparison, _| comparison.stream_pairing().is_some().to_string()),
     // The other accessors read the result of deciding again.
     ("with_secrets_of", |_, _| String::new()),
     ("decide", |_, _| String::new()),

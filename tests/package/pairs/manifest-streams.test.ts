@@ -6,23 +6,10 @@ import { facts } from "whyreplace/provider-facts";
 import { comparePasted } from "#package/api/pasted.js";
 import { loadReport } from "#package/compat/load.js";
 import { objectLayout } from "#package/view/pair/stream.js";
-
-/** `title` is `Kind name` or `Kind namespace/name`. */
-function object(title: string, fields: object = {}, labels?: object) {
-  const [kind, path = ""] = title.split(" ");
-  const [name, namespace] = path.split("/").reverse();
-  return { apiVersion: "v1", kind, metadata: { name, namespace, labels }, ...fields };
-}
-
-const list = (...items: object[]) => ({ apiVersion: "v1", kind: "List", items });
-
-const streams = (old: object, now: object, options: Options = {}) =>
-  comparePasted(JSON.stringify(old), JSON.stringify(now), { facts, ...options });
+import { annotated, asHook, horn, list, object, streams } from "../../support/manifests.js";
 
 const actions = (old: object, now: object) =>
   streams(old, now).objects?.map(({ name, report }) => `${name}: ${report.verdict.action}`);
-
-const horn = (level: string) => object("ConfigMap horn", { data: { level } });
 
 describe("pairing", () => {
   const role = (title: string) => object(title, { apiVersion: "rbac.authorization.k8s.io/v1" });
@@ -30,6 +17,13 @@ describe("pairing", () => {
   test.each<[string, object, object, string[]]>([
     ["order is no change", [horn("a"), object("Service horn")], [object("Service horn"), horn("a")], []],
     ["a List is a stream", list(horn("a")), [list(horn("b"))], ["ConfigMap horn: update"]],
+    ["even a named one, inside another", list(object("List all", { items: [horn("a")] })), horn("a"), []],
+    [
+      "strays come last",
+      [{ Pulled: 1 }, horn("a")],
+      [horn("b")],
+      ["ConfigMap horn: update", "Other documents: update"],
+    ],
     ["one side may be a single manifest", horn("a"), [horn("a"), object("Service b")], ["Service b: create"]],
     [
       "a missing namespace matches any",
@@ -188,4 +182,31 @@ test("an object that is neither rejected nor replaced gets no fix", () => {
   const inStream = streams([old], [now]).objects?.map(({ report }) => report.conclusion?.fix?.edits ?? []);
   expect(streams(old, now).conclusion.fix?.edits).toHaveLength(1);
   expect(inStream).toEqual([[]]);
+});
+
+test("a stray has its position in the file, and its data is redacted with the copies", () => {
+  const now = [horn("plum-orchard"), { data: { smtp: btoa("plum-orchard") } }];
+  const text = `[\n${now.map((each) => JSON.stringify(each)).join(",\n")}]`;
+  const report = comparePasted(JSON.stringify([horn("low")]), text, { facts });
+
+  expect(report.objects?.at(-1)?.report.findings[0]?.new?.range?.start.line).toBe(3);
+  expect(JSON.stringify(report)).not.toMatch(RegExp(`plum-orchard|${btoa("plum-orchard")}`));
+});
+
+describe("the reasons of an object", () => {
+  const silo = object("PersistentVolumeClaim silo");
+  const kept = annotated(silo, { "helm.sh/resource-policy": "keep" });
+  const withStatus = (status: object) => ({ ...horn("a"), status });
+
+  test.each<[string, object, object, string[]]>([
+    ["that becomes a hook", silo, asHook(silo), ["helm-deletes", "stored-data"]],
+    ["that Helm keeps", kept, asHook(silo), []],
+    ["that stops being a hook", asHook(silo), silo, []],
+    ["that loses an empty key", annotated(silo, null), silo, ["empty-key"]],
+    ["with a generated status", withStatus({ ready: 0, names: { kind: "" } }), horn("b"), []],
+    ["with a real status", withStatus({ names: { kind: "Horn" } }), horn("b"), ["live-old"]],
+  ])("%s", (_, old, now, expected) => {
+    const reasons = streams([old], [now]).objects?.[0]?.report.conclusion?.reasons;
+    expect(reasons?.map(({ kind }) => kind).filter((kind) => kind !== "stream-object")).toEqual(expected);
+  });
 });

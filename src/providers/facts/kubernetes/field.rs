@@ -160,5 +160,12 @@ impl AddedValues {
 pub fn is_live_object(object: Cursor) -> bool {
     let has_metadata = |name: &str| object.get("metadata").and_then(|metadata| metadata.get(name)).is_some();
     ["uid", "resourceVersion", "creationTimestamp", "managedFields"].into_iter().any(has_metadata)
-        || object.get("status").is_some_and(|status| !status.is_zero())
+        || object.get("status").is_some_and(has_nonzero_value)
+}
+
+/// Generators write a status such as `{"loadBalancer": {}}`.
+fn has_nonzero_value(status: Cursor) -> bool {
+    let (document, root) = status.location();
+    let mut values = document.descendants(root).map(|node| Cursor::at(document, node));
+    values.any(|value| !value.is_container() && !value.is_zero())
 }

@@ -1,0 +1,31 @@
+// Predicates over the reports on two streams of manifests, and on their objects.
+
+import type { Conclusion, Coverage, Diagnostic } from "../generated/types.js";
+import { hasReason, pathsWith } from "./conclusion.js";
+import { isStream } from "./line-diff.js";
+import type { PlainReport } from "./report.js";
+
+/** These describe the comparison of the whole lists, which only JSON has. */
+const LIST_DIAGNOSTICS = ["many-resources", "shapes-differ", "shapes-aligned", "wrapper-skipped"];
+
+export const objectDiagnostics = (report: PlainReport): Diagnostic[] =>
+  isStream(report)
+    ? report.diagnostics.filter(({ code }) => !LIST_DIAGNOSTICS.includes(code))
+    : report.diagnostics;
+
+/** Whether a conclusion is about the documents of two streams that are not manifests. They have no verdict. */
+export const isOfStrays = (conclusion: Conclusion): boolean => hasReason(conclusion, "stray-documents");
+
+/** Whether an object becomes a hook, so that Helm deletes it whatever its verdict is. */
+export const isDeletedByHelm = (conclusion: Conclusion): boolean => hasReason(conclusion, "helm-deletes");
+
+/** Whether the old object of a stream was read from a cluster, and so always has keys that New omits. */
+export const hasLiveOld = (conclusion: Conclusion): boolean => hasReason(conclusion, "live-old");
+
+/** The keys that New omits and that are not compared. In a stream, only those that had a written value. */
+export function lostKeys(conclusion: Conclusion, coverage: Coverage | undefined): string[] {
+  if (coverage === undefined || hasLiveOld(conclusion)) return [];
+
+  const empty = pathsWith(conclusion, "empty-key");
+  return coverage.unset.filter((path) => !empty.has(path));
+}

@@ -1,0 +1,42 @@
+//! Helm's annotations, and its output that is no stream of manifests.
+
+use crate::syntax::cursor::Cursor;
+use json_diff::diagnostic::Problem;
+use json_diff::json::{self, ParseFailure};
+
+const HOOK: &str = "helm.sh/hook";
+
+const HOW_TO_GET_MANIFESTS: &str = "Compare two files of manifests instead. `helm template` renders a chart, and \
+    `helm get manifest` prints an installed release.";
+
+/// The events on which a hook runs. Even an empty annotation takes an object out of its release.
+pub fn hook_events(manifest: Cursor) -> Option<String> {
+    let annotations = annotations(manifest)?;
+    annotations.has(HOOK).then(|| annotations.text_of(HOOK).unwrap_or_default())
+}
+
+pub fn is_hook(manifest: Cursor) -> bool {
+    hook_events(manifest).is_some()
+}
+
+/// Whether Helm leaves an object in the cluster when a release no longer has it.
+pub fn is_kept(manifest: Cursor) -> bool {
+    let policy = annotations(manifest).and_then(|annotations| annotations.text_of("helm.sh/resource-policy"));
+    is_hook(manifest) || policy.as_deref() == Some("keep")
+}
+
+fn annotations(manifest: Cursor) -> Option<Cursor> {
+    manifest.get("metadata")?.get("annotations")
+}
+
+/// Rewords the error for the output of `helm upgrade --dry-run`, which has prose around its manifests.
+pub fn explain_failure(failure: ParseFailure) -> ParseFailure {
+    let text = failure.source.text();
+    if !json::contains(text, "\nREVISION: ") || !json::contains(text, "\nMANIFEST:") {
+        return failure;
+    }
+
+    let Problem { code, span, .. } = failure.problem;
+    let message = "cannot read Helm's description of a release, as `helm upgrade --dry-run` prints it";
+    ParseFailure { problem: Problem::new(code, message, span).with_note(HOW_TO_GET_MANIFESTS), ..failure }
+}
