@@ -9,7 +9,7 @@ inputs:
     description: Plan files or directories, one per line. Several plans are reported as separate stacks.
     required: true
   baseline:
-    description: An earlier plan, template or cdk.out directory to compare a single `plan` with.
+    description: An earlier plan, template, file of manifests or cdk.out directory to compare a single `plan` with.
   fail-on:
     description: Changes that fail the job, separated by commas (replace, delete, destroy, update, data-loss, stateful, any).
   only:

@@ -1,6 +1,6 @@
 // Counts the changes of a run for the integrations' outputs.
 
-import { evaluateGate } from "../gate/evaluate.js";
+import { evaluateGate } from "../gate/index.js";
 import { hasAction } from "../model/actions.js";
 import type { GateCondition } from "../model/gate.js";
 import { isStream } from "../model/line-diff.js";
@@ -27,10 +27,12 @@ export function ciSummary({ shown, gated: report }: Reports, factsAreRules: bool
     const { result, resources } = evaluateGate(report, { failOn: [condition], name: String }, factsAreRules);
     return result === "undecided" ? undefined : resources.length;
   };
+  // Whether a removed manifest is deleted depends on the tool that applies the stream.
+  if (isStream(report)) return UNKNOWN_SUMMARY;
   if (("losses" in shown && shown.obstacle !== null) || matches("any") === undefined) return UNKNOWN_SUMMARY;
   if (isPlan(report) && !report.stacks.every(({ complete }) => complete)) return UNKNOWN_SUMMARY;
-  // An excerpt or a stream of manifests can fail a gate, which shows nothing about its other changes.
-  if (isStream(report) || report.diagnostics.some(({ code }) => code === "excerpt")) return UNKNOWN_SUMMARY;
+  // An excerpt can fail a gate, which shows nothing about its other changes.
+  if (report.diagnostics.some(({ code }) => code === "excerpt")) return UNKNOWN_SUMMARY;
 
   const totals = actionTotals(resourcesOf(report));
   const total = (action: string): number => sumBy(totals, ({ kind, count }) => (kind === action ? count : 0));

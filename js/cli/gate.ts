@@ -1,7 +1,8 @@
 // Runs the gate for --fail-on, and words its result for standard error.
 
 import { aboutData } from "../gate/conditions.js";
-import { evaluateGate, isApprovable, mostDestructiveFirst, scopeOf } from "../gate/evaluate.js";
+import { isApprovable, mostDestructiveFirst, scopeOf } from "../gate/evaluate.js";
+import { evaluateGate } from "../gate/index.js";
 import type { GateRequest, OptionName } from "../gate/obstacles.js";
 import { happensTo } from "../model/actions.js";
 import type { ComparedPlans } from "../model/compared-plans.js";

@@ -1,8 +1,8 @@
-// Validates approvals, and matches them to the changes of a plan.
+// Validates approvals, and matches them to the changes of a plan or of two streams of manifests.
 
 import { realAddresses, redacted } from "../bridge/source.js";
 import { happensTo } from "../model/actions.js";
-import type { Approval, GateWarning } from "../model/gate.js";
+import type { Approval, GateResult, GateWarning } from "../model/gate.js";
 import type { Report, Resource } from "../model/report.js";
 import { isPlan, resourcesOf } from "../model/resources.js";
 import { ACTION } from "../model/verdict.js";
@@ -31,6 +31,7 @@ export const APPROVAL_FIELDS: Record<AllowField, [is: (value: unknown) => boolea
 
 export interface AppliedApprovals {
   approvalOf(resource: Resource): Approval | undefined;
+  approvedAmong(resources: readonly Resource[]): GateResult["approved"];
   /** One for each entry that approves nothing. */
   warnings: GateWarning[];
 }
@@ -39,9 +40,13 @@ export interface AppliedApprovals {
  * Returns a lookup of each resource's approval, and warnings for the approvals that are expired, unused or
  * ambiguous.
  */
-export function applyApprovals(all: readonly Approval[], report: Report): AppliedApprovals {
+export function applyApprovals(
+  all: readonly Approval[],
+  report: Report,
+  changes = resourcesOf(report),
+): AppliedApprovals {
   const addressOf = (resource: Resource) => realAddresses(resource, report).address;
-  const byAddress = groupBy(all.length === 0 ? [] : resourcesOf(report), addressOf);
+  const byAddress = groupBy(all.length === 0 ? [] : changes, addressOf);
   const stackNames = isPlan(report) ? report.stacks.map(({ name }) => name) : [];
   const today = new Date().toISOString().slice(0, 10);
 
@@ -73,6 +78,8 @@ export function applyApprovals(all: readonly Approval[], report: Report): Applie
         approval,
         (each) => isMatch(each) && (stack !== undefined || each.qualifiedAddress === undefined),
       );
+    } else if (!isPlan(report) && atAddress.filter(isMatch).length > 1) {
+      warn("unused-approval", " matches objects of several API groups and approves none.");
     } else if (stacks.length <= 1 && new Set(atAddress.filter(isMatch).map(({ type }) => type)).size > 1) {
       warn(
         "unused-approval",
@@ -88,7 +95,12 @@ export function applyApprovals(all: readonly Approval[], report: Report): Applie
     }
   }
 
-  return { approvalOf: (resource) => all.find((each) => tests.get(each)?.(resource)), warnings };
+  const approvalOf = (resource: Resource) => all.find((each) => tests.get(each)?.(resource));
+  const withApproval = (resource: Resource) => {
+    const approval = approvalOf(resource);
+    return approval ? [{ resource, approval }] : [];
+  };
+  return { approvalOf, approvedAmong: (resources) => resources.flatMap(withApproval), warnings };
 }
 
 /** A stack's name depends on how its file is passed. */

@@ -1,10 +1,9 @@
 // Decides a gate. It fails closed: if the report may omit a change, the result is undecided.
 
-import { hasRules, liveSource, optionsOf, redacted } from "../bridge/source.js";
+import { hasRules, optionsOf, redacted } from "../bridge/source.js";
 import { happensTo } from "../model/actions.js";
 import type { GateReason, GateResult, GateWarning } from "../model/gate.js";
-import { isStream, objectsOf, objectTitle } from "../model/line-diff.js";
-import type { Comparison, PlainReport, Report, Resource } from "../model/report.js";
+import type { Comparison, Report, Resource } from "../model/report.js";
 import { isPlan, resourcesOf } from "../model/resources.js";
 import { actionRank } from "../model/verdict.js";
 import { type AppliedApprovals, applyApprovals } from "./approvals.js";
@@ -12,68 +11,50 @@ import { aboutReplacements, meets } from "./conditions.js";
 import { malformedPattern } from "./malformed.js";
 import {
   assumedNamespace,
+  deletedByHelm,
   foreignRules,
   type GateRequest,
   isInferredReplacement,
   isOnlyLikely,
   reason,
-  rejectedWithoutAction,
+  rejectedValue,
   uncheckedUpdates,
   uncomparedParts,
   unconfirmedPreview,
   unknownCosts,
   unlistedDependents,
-  unprovenStream,
   unreadParts,
   unsupported,
 } from "./obstacles.js";
 import { exceptMatcher, isUsedByExcept, isUsedByOnly, onlyMatcher, type ResourceTest } from "./patterns.js";
 
-const undecided = (only: GateReason): GateResult => ({
+export const undecided = (...reasons: GateReason[]): GateResult => ({
   result: "undecided",
   resources: [],
-  reasons: [only],
+  reasons,
   approved: [],
   exempted: [],
   warnings: [],
 });
 
-/** `factsAreRules` is for facts that the user has adopted as rules. */
-export function evaluateGate(given: PlainReport, request: GateRequest, factsAreRules = false): GateResult {
-  if (liveSource(given) === undefined) {
-    const message = "a saved or disposed report cannot pass a gate. Review the plan again.";
-    return undecided(reason("saved-report", message));
-  }
-  const report = given as Report;
-  const result = failedObjects(report, request) ?? evaluate(report, request);
-  if (result.result !== "passed" || isPlan(report) || factsAreRules || report.coverage.source === null)
-    return result;
-  return confirmedWithoutFacts(result, report, request);
-}
-
-/** A line diff or a stream of manifests fails if any of its objects does. */
-function failedObjects(report: Report, request: GateRequest): GateResult | undefined {
-  const failed = objectsOf(report)
-    .map((object) => ({ address: objectTitle(object), gate: evaluate(object.report as Comparison, request) }))
-    .filter(({ gate }) => gate.result === "failed");
-  if (failed[0] === undefined) return undefined;
-
-  const resources = failed.flatMap(({ address, gate }) =>
-    gate.resources.map((each) => Object.assign(each, { address })),
-  );
-  return { ...failed[0].gate, resources, reasons: [matchReason(resources, request)] };
-}
+export const withoutFacts = (comparison: Comparison): Comparison =>
+  comparison.decide({ ...optionsOf(comparison), facts: undefined });
 
 /** Provider facts can fail a gate, but never pass one: they describe a single provider version, and not all of its behavior. */
-function confirmedWithoutFacts(passed: GateResult, comparison: Comparison, request: GateRequest): GateResult {
-  const second = evaluate(comparison.decide({ ...optionsOf(comparison), facts: undefined }), request);
+export function confirmedWithoutFacts(
+  passed: GateResult,
+  unaided: Comparison,
+  request: GateRequest,
+): GateResult {
+  const second = evaluate(unaided, request);
   if (second.result === "passed") return passed;
-  const note = "Provider facts never pass a gate, so it also compares the documents without them.";
-  return {
-    ...second,
-    reasons: second.reasons.map((each) => ({ ...each, message: `${each.message} ${note}` })),
-  };
+  return { ...second, reasons: second.reasons.map(withFactsNote) };
 }
+
+export const withFactsNote = (found: GateReason): GateReason => ({
+  ...found,
+  message: `${found.message} Provider facts never pass a gate, so it also compares the documents without them.`,
+});
 
 /** The tests that a gate applies to each resource. */
 export interface GateScope extends AppliedApprovals {
@@ -104,12 +85,11 @@ export function scopeOf(
  * Decides the gate from its failures (changes that meet a condition) and its obstacles (reasons why it cannot
  * decide).
  */
-function evaluate(report: Report, request: GateRequest): GateResult {
+export function evaluate(report: Report, request: GateRequest): GateResult {
   if (report.format === "refused")
     return undecided(reason("unreadable", "the input could not be read.", report.diagnostics));
   const refusal = unsupported(report, request) ?? malformedPattern(report, request);
   if (refusal !== undefined) return undecided(reason("unsupported", refusal));
-  if (isStream(report)) return undecided(unprovenStream(report, request));
 
   const scope = scopeOf(report, request);
   const included = resourcesOf(report).filter(scope.isIncluded);
@@ -127,7 +107,8 @@ function evaluate(report: Report, request: GateRequest): GateResult {
       ...uncomparedParts(report, request),
       ...foreignRules(report, request),
       ...assumedNamespace(report, request),
-      ...rejectedWithoutAction(report, request),
+      ...rejectedValue(report, request),
+      ...deletedByHelm(report, request),
     );
 
   const reasons = [...failures, ...obstacles];
@@ -135,10 +116,7 @@ function evaluate(report: Report, request: GateRequest): GateResult {
     result: resultOf(failures, obstacles),
     resources,
     reasons,
-    approved: gated.filter(scope.meetsCondition).flatMap((resource) => {
-      const approval = scope.approvalOf(resource);
-      return approval ? [{ resource, approval }] : [];
-    }),
+    approved: scope.approvedAmong(gated.filter(scope.meetsCondition)),
     exempted: included.filter((resource) => scope.isExempt(resource) && scope.meetsCondition(resource)),
     warnings: [
       ...unusedPatterns(report, request),
@@ -172,7 +150,7 @@ function matched(report: Report, resources: readonly Resource[], request: GateRe
   return [matchReason(resources, request)];
 }
 
-function matchReason(resources: readonly Resource[], { failOn, name }: GateRequest): GateReason {
+export function matchReason(resources: readonly Resource[], { failOn, name }: GateRequest): GateReason {
   const met = failOn.filter((condition) => resources.some((resource) => meets(resource, condition)));
   return reason("matched", `${name("failOn", met.join(", "))} matched.`);
 }

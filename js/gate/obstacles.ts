@@ -5,6 +5,7 @@ import type { Diagnostic, Tool } from "../generated/types.js";
 import { happensTo, isPast } from "../model/actions.js";
 import { hasReason, lacksSchema } from "../model/conclusion.js";
 import type { GateCondition, GateOptions, GateReason } from "../model/gate.js";
+import { isDeletedByHelm } from "../model/manifests.js";
 import type { Report, Resource } from "../model/report.js";
 import { isPlan, resourcesOf } from "../model/resources.js";
 import { WITHOUT_DATA_LOSS_FACTS } from "../tools/index.js";
@@ -117,15 +118,14 @@ export function foreignRules(report: Report, { failOn, name }: GateRequest): Gat
   return [reason("unknown-cost", message)];
 }
 
-/** Webhooks, controllers and the state of the cluster are unknown. */
-export function unprovenStream({ diagnostics }: Report, { name }: GateRequest): GateReason {
-  const message = `${name("failOn")} cannot decide, because files of several manifests can fail a gate, but never pass one.`;
-  return reason(
+export const changedHook = ({ name }: GateRequest): GateReason =>
+  reason(
     "incomplete",
-    message,
-    diagnostics.filter(({ severity }) => severity === "error"),
+    `${name("failOn")} cannot decide, because Helm may delete or refuse an object whose hook annotation changes.`,
   );
-}
+
+export const deletedByHelm = (report: Report, request: GateRequest): GateReason[] =>
+  !isPlan(report) && isDeletedByHelm(report.conclusion) ? [changedHook(request)] : [];
 
 /** If Old was applied in another namespace than New names, the object is replaced. */
 export function assumedNamespace(report: Report, { failOn, name }: GateRequest): GateReason[] {
@@ -142,10 +142,10 @@ export function assumedNamespace(report: Report, { failOn, name }: GateRequest):
   ];
 }
 
-/** An edit from `on` to `yes` in a string field has no action that a condition could match. */
-export function rejectedWithoutAction(report: Report, { failOn, name }: GateRequest): GateReason[] {
+/** A rejected manifest deletes nothing. Any other action is known only once it is corrected. */
+export function rejectedValue(report: Report, { failOn, name }: GateRequest): GateReason[] {
   if (isPlan(report) || failOn.every((condition) => condition === "delete")) return [];
-  if (report.plain.action !== "no-op" || report.conclusion.expected.verdict !== "rejected") return [];
+  if (report.conclusion.expected.verdict !== "rejected") return [];
 
   return [
     reason("incomplete", `${name("failOn")} cannot decide, because an edited value has the wrong type.`),

@@ -10,6 +10,7 @@ import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
 import { asProcess, inProcess } from "../support/integrations.js";
+import { horn, object } from "../support/manifests.js";
 import { planOf, replaced } from "../support/plans.js";
 
 const MARKER = "<!-- whyreplace -->\n";
@@ -260,4 +261,19 @@ test("the comment links to the run, and names only the planned commit", async ()
     env: { CI_JOB_URL: `${api}/jobs/5`, CI_COMMIT_SHA: merge, CI_MERGE_REQUEST_SOURCE_BRANCH_SHA: head },
   });
   expect(comments[0]?.body).toContain(`${head} · [View the run](${api}/jobs/5)`);
+});
+
+test("the action gates two streams of manifests, and prints the entry that approves a removal", async () => {
+  const write = (name: string, value: object) => writeFileSync(join(cwd, name), JSON.stringify(value));
+  write("old.json", [horn("low"), object("PersistentVolumeClaim silo")]);
+  write("new.json", [horn("high")]);
+  const env = { INPUT_BASELINE: "old.json", INPUT_FAIL_ON: "delete" };
+
+  expect((await github("new.json", { env })).status).toBe(1);
+  expect(read("output")).not.toMatch(/^delete=\d/m);
+
+  const entry = JSON.parse(/\{"address".*\}/.exec(comments[0]?.body ?? "")?.[0] ?? "");
+  write("allow.json", [{ ...entry, reason: "Unused", until: "2099-01-01" }]);
+  expect((await github("new.json", { env: { ...env, INPUT_ALLOW: "allow.json" } })).status).toBe(0);
+  expect(comments).toMatchObject([{ body: expect.stringContaining("**Gate passed") }]);
 });

@@ -13,6 +13,7 @@ import {
 } from "whyreplace";
 import { CONDITIONS } from "#package/gate/conditions.js";
 import { WRITERS } from "../../support/line-diffs.js";
+import { streams } from "../../support/manifests.js";
 import { scaled } from "../../support/sampling.js";
 import { copyOfUnchangedSecret, plainChange, severalObjects } from "../../support/views/changes.js";
 import {
@@ -31,6 +32,7 @@ import {
 } from "../../support/views/documents.js";
 import { asSpelled, asWrappedText } from "../../support/views/plans.js";
 import type { Presented, View } from "../../support/views/types.js";
+import { upgrade } from "../../support/views/upgrades.js";
 
 const hasDiagnostic = (report: PlainReport, code: string) =>
   report.diagnostics.some((each) => each.code === code);
@@ -134,6 +136,25 @@ test.each(Object.entries(VIEWS))("%s passes no gate, prints no secret and drops 
   }
 
   expect(limited, "the limits leave cases to check").toBeLessThan(seeds * 0.7);
+});
+
+test("a stream passes no gate that one of its objects does not pass alone", () => {
+  const passed = new Set<GateCondition>();
+
+  for (let seed = 1; seed <= scaled(140); seed++) {
+    const objects = upgrade(seed);
+    const options = seed % 2 === 0 ? { rules: {} } : {};
+    const side = (index: 0 | 1) => objects.map((sides) => sides[index]);
+    const gates = passedGates(streams(side(0), side(1).reverse(), options));
+
+    for (const [old, now] of objects.filter((sides) => sides.some(Boolean)))
+      expect(passedGates(streams(old, now, options)), JSON.stringify([old, now])).toEqual(
+        expect.arrayContaining(gates),
+      );
+    for (const each of gates) passed.add(each);
+  }
+
+  expect([...passed].sort()).toEqual(["any", "delete", "destroy", "replace", "update"]);
 });
 
 test("the wrapped documents include aligned ones with a secret", () => {

@@ -4,7 +4,7 @@ import { realAddresses, redacted } from "../../../bridge/source.js";
 import { happensTo } from "../../../model/actions.js";
 import { conclusionOf } from "../../../model/conclusion.js";
 import type { GateOptions, GateResult, GateWarning } from "../../../model/gate.js";
-import { detailOf } from "../../../model/line-diff.js";
+import { detailOf, isStream } from "../../../model/line-diff.js";
 import type { PlainPlan, PlainReport, Resource } from "../../../model/report.js";
 import { isPlan } from "../../../model/resources.js";
 import {
@@ -42,6 +42,7 @@ export function gateView(outcome: GateOutcome, options: ViewOptions): GateView {
   const limit = limitOf("related", options);
   const entryLimit = isComment(options.surface) ? limitOf("changes", options) : limit;
   const hasFlags = isCommandLine(options.surface);
+  const takesApprovals = plan !== undefined || isStream(report);
   const objects = plan ? [] : objectNames(resources);
 
   return {
@@ -58,7 +59,7 @@ export function gateView(outcome: GateOutcome, options: ViewOptions): GateView {
     },
     causes: plan ? causeLines(resources, plan, limit) : truncate(objects, limit, code),
     notes: [...(hasFlags ? [] : obstacleNotes(outcome)), ...notesOf(outcome, limit)],
-    allowEntries: plan && isApprovable ? allowEntries(resources, plan, entryLimit) : emptyList(),
+    allowEntries: takesApprovals && isApprovable ? allowEntries(resources, report, entryLimit) : emptyList(),
     approved: truncate(approved, limit, ({ resource, approval: { reason, until } }) => ({
       ...resourceHeading(resource, true),
       reason,
@@ -171,12 +172,12 @@ function namesOf(resources: readonly Resource[]): RichText {
 }
 
 /** An address that contains a secret cannot be printed, so it is only counted. */
-function allowEntries(failing: readonly Resource[], plan: PlainPlan, limit: number): Truncated<string> {
-  const printable = failing.filter((each) => realAddresses(each, plan).address === each.address);
+function allowEntries(failing: readonly Resource[], report: PlainReport, limit: number): Truncated<string> {
+  const printable = failing.filter((each) => realAddresses(each, report).address === each.address);
   const entries = printable.map((resource) => {
     const { stack, address, deposed } = resource;
     const fields = {
-      ...(plan.stacks.length > 1 && { stack }),
+      ...(isPlan(report) && report.stacks.length > 1 && { stack }),
       address,
       ...(deposed !== null && { deposed }),
       action: happensTo(resource).action,

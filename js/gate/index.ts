@@ -1,0 +1,42 @@
+// Chooses how a report is gated: whole, or object by object.
+
+import { pairingOf } from "../bridge/pairing.js";
+import { liveSource } from "../bridge/source.js";
+import type { GateResult } from "../model/gate.js";
+import { objectsOf, objectTitle } from "../model/line-diff.js";
+import type { Comparison, PlainReport, Report } from "../model/report.js";
+import { isPlan } from "../model/resources.js";
+import { confirmedWithoutFacts, evaluate, matchReason, undecided, withoutFacts } from "./evaluate.js";
+import { type GateRequest, reason } from "./obstacles.js";
+import { evaluateStream } from "./stream.js";
+
+/** `factsAreRules` is for facts that the user has adopted as rules. */
+export function evaluateGate(given: PlainReport, request: GateRequest, factsAreRules = false): GateResult {
+  if (liveSource(given) === undefined) {
+    const message = "a saved or disposed report cannot pass a gate. Review the plan again.";
+    return undecided(reason("saved-report", message));
+  }
+
+  const report = given as Report;
+  if (isPlan(report)) return evaluate(report, request);
+
+  const pairing = pairingOf(report);
+  if (pairing !== null) return evaluateStream(report, pairing, request, factsAreRules);
+
+  const result = failedObjects(report, request) ?? evaluate(report, request);
+  if (result.result !== "passed" || factsAreRules || report.coverage.source === null) return result;
+  return confirmedWithoutFacts(result, withoutFacts(report), request);
+}
+
+/** A line diff fails if any of its objects does. */
+function failedObjects(report: Report, request: GateRequest): GateResult | undefined {
+  const failed = objectsOf(report)
+    .map((object) => ({ address: objectTitle(object), gate: evaluate(object.report as Comparison, request) }))
+    .filter(({ gate }) => gate.result === "failed");
+  if (failed[0] === undefined) return undefined;
+
+  const resources = failed.flatMap(({ address, gate }) =>
+    gate.resources.map((each) => Object.assign(each, { address })),
+  );
+  return { ...failed[0].gate, resources, reasons: [matchReason(resources, request)] };
+}
