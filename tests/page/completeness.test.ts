@@ -65,7 +65,10 @@ async function expectShown(resource: Pick<Resource, "findings" | "groups" | "row
 /** The keys without a difference are counted, and listed in one place: in the table, or else on request. */
 async function expectOtherKeysShown(report: Comparison) {
   const computed = await shown.attributes("tbody.computed", "data-path");
-  const unchangedRows = await shown.attributes("tbody.unchanged", "data-key");
+  const unchangedRows = [
+    ...(await shown.attributes("tbody.unchanged", "data-key")),
+    ...(await shown.attributes("tbody.spelling:has(.mutability)", "data-path")),
+  ];
 
   for (const kind of ["unmanaged", "unchanged", "ignored"] as const) {
     const all = report.keys(kind).keys.map(({ path }) => path);
@@ -99,7 +102,7 @@ test.each(STREAMS)(
   async ({ old, new: now }) => {
     const { objects = [] } = comparePasted(old, now, { facts });
     const reported = objects.flatMap(({ name, report }) =>
-      rowsOf(report).map(({ path }) => `["${name}"].${path}`),
+      report.findings.map(({ path }) => `["${name}"].${path}`),
     );
 
     await shown.after(() => give({ ...NOTHING, old, new: now }));

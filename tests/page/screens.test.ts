@@ -131,9 +131,9 @@ test("list elements are matched by key", async () => {
     { name: "ssh", port: 22, cidr: "10.0.0.0/8" },
   ];
   await compare({ ingress: [web, ssh] }, { ingress: [{ ...ssh, port: 2222 }, web] });
-  expect(await texts(".element")).toEqual([
-    expect.stringMatching(/ssh.*port 22 → 2222 with cidr = "10.0.0.0\/8"$/),
-    expect.stringMatching(/^~ ingress.*order differs/is),
+  expect(await texts("tbody.row")).toEqual([
+    expect.stringMatching(/ssh.*port with cidr = "10.0.0.0\/8" 22 2222/),
+    expect.stringMatching(/^ingress.*Order differs/),
   ]);
 });
 
