@@ -16,7 +16,7 @@ import type { KeyEffect } from "#package/view/pair/verdicts.js";
 import { shownDiagnosis } from "#package/view/values/attribute.js";
 import { byGravity, diagnosisRank } from "./order.js";
 
-export interface Line extends Omit<PairRow, "open"> {
+export interface ListedRow extends Omit<PairRow, "open"> {
   key: string;
   /** Only for two documents. */
   effect?: KeyEffect;
@@ -24,7 +24,7 @@ export interface Line extends Omit<PairRow, "open"> {
   isSchemaDetail?: boolean;
 }
 
-export function planLines(resource: Resource): Line[] {
+export function planLines(resource: Resource): ListedRow[] {
   const assigned = [...rowsByDifference(rowsOf(resource), differencesOf(resource))];
   const rows = assigned.flatMap(([source, own]) => own.map((row) => ({ row, source })));
   return withKeys(rows).sort(
@@ -33,7 +33,7 @@ export function planLines(resource: Resource): Line[] {
 }
 
 /** Omits the open keys, which the question lists, and the rows that the `layout` prints once for several objects. */
-export function pairLines(resource: Resource, layout: ObjectLayout | undefined): Line[] {
+export function pairLines(resource: Resource, layout: ObjectLayout | undefined): ListedRow[] {
   const effectOf = rowEffects(resource);
   const ofEngine = engineKeys(conclusionOf(resource));
   const settled = pairDiff(resource).rows.filter(({ row, open }) => !open && !layout?.foldedRows.has(row));
@@ -53,9 +53,9 @@ export function pairLines(resource: Resource, layout: ObjectLayout | undefined):
  * A rule can change a row's path and its ID, so the key is its label. A removed and an
  * added element can share one, as can two hunks of a line diff: the second gets a number.
  */
-function withKeys(rows: readonly Omit<Line, "key">[]): Line[] {
+function withKeys(rows: readonly Omit<ListedRow, "key">[]): ListedRow[] {
   const counts = new Map<string, number>();
-  const lines: Line[] = [];
+  const lines: ListedRow[] = [];
   for (const each of rows) {
     const { label } = each.row;
     const count = (counts.get(label) ?? 0) + 1;
@@ -65,14 +65,14 @@ function withKeys(rows: readonly Omit<Line, "key">[]): Line[] {
   return lines;
 }
 
-export const citedFinding = ({ row, source }: Line): Finding =>
+export const citedFinding = ({ row, source }: ListedRow): Finding =>
   source.findings.find(({ id }) => id === row.findings[0]) as Finding;
 
 /**
  * The finding or group whose message and suggestion describe the row, or the value around it. There is none if
  * the row cites a finding that is merely elsewhere in the same list.
  */
-export function subjectOf(line: Line): Finding | Group | undefined {
+export function subjectOf(line: ListedRow): Finding | Group | undefined {
   const { row, source } = line;
   if (source.path === (row.within ?? row.path)) return source.finding ?? source.group;
   return row.within === undefined ? citedFinding(line) : undefined;

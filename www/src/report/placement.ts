@@ -8,11 +8,11 @@ import { rowsOf } from "#package/model/rows.js";
 import { hasDiagnosis } from "#package/view/values/attribute.js";
 import { foldedRows } from "#package/view/values/attributes.js";
 import { displayPath } from "#package/view/values/json-format.js";
-import type { Line } from "./lines.js";
+import type { ListedRow } from "./lines.js";
 import { nestingOf } from "./nesting.js";
 import type { Row } from "./types.js";
 
-type RowPlacer = (line: Line) => Partial<Row>;
+type RowPlacer = (line: ListedRow) => Partial<Row>;
 
 /** A row forces replacement as `planned`, whatever the rules say. It is collapsed if the closed row hides it. */
 export function placeInPlan(resource: Resource, planned: Resource): RowPlacer {
