@@ -10,6 +10,7 @@ use super::google::provider_normalizer;
 use super::table::{AbsentRules, Attribute, Trait, TypeFacts};
 use crate::providers::quirks::may_hold_json;
 use crate::rules::{Cost, EqualityWord, Rule, STEPS, Scope, Term, Word};
+use crate::schema::PairTool;
 use crate::syntax::cursor::Cursor;
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
@@ -210,7 +211,13 @@ impl RuleWriter<'_> {
         }
 
         let (steps, values) = match elements {
-            Some(step) => (below(steps, step.clone()), descend(values.to_vec(), &step)),
+            Some(step) => {
+                let mut blocks = descend(values.to_vec(), &step);
+                if self.is_block_in_two_shapes(attribute, values) {
+                    blocks.extend(values.iter().filter(|value| value.is_map()));
+                }
+                (below(steps, step), blocks)
+            }
             None => (steps.to_vec(), values.to_vec()),
         };
         self.block(attribute, &steps, &values);
@@ -313,7 +320,9 @@ impl RuleWriter<'_> {
             (has_empty && is_leaf && self.has_zero_value(attribute)).then_some(EqualityWord::EmptyIsMissing);
         let set = (attribute.is(Trait::Set) && !attribute.is(Trait::Single)).then_some(EqualityWord::Set);
         let has = |kind| values.iter().any(|value| value.kind() == kind);
-        let is_mixed = attribute.is(Trait::Single) && has(NodeKind::List) && has(NodeKind::Map);
+        let is_single_in_two_shapes =
+            attribute.is(Trait::Single) && has(NodeKind::List) && has(NodeKind::Map);
+        let is_mixed = is_single_in_two_shapes || self.is_block_in_two_shapes(attribute, values);
         empty
             .into_iter()
             .chain(set)
@@ -321,6 +330,18 @@ impl RuleWriter<'_> {
             .map(Word::Equality)
             .map(term)
             .collect()
+    }
+
+    /// Whether a Terraform provider's block is written both as an object and as a list of one.
+    fn is_block_in_two_shapes(&self, attribute: &Attribute, values: &[Cursor]) -> bool {
+        // Pulumi takes an object only for a block that cannot repeat.
+        let takes_object =
+            self.facts.tool == PairTool::Terraform || (self.facts.is_bridged && attribute.is(Trait::Single));
+        let is_block = attribute.children.is_some() && attribute.is_collection() && !attribute.is(Trait::Map);
+        takes_object
+            && is_block
+            && values.iter().any(|value| value.is_map())
+            && values.iter().any(|value| value.kind() == NodeKind::List && value.length() == 1)
     }
 
     /// Whether the provider cannot tell an unset value from an empty one.
