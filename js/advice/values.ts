@@ -40,9 +40,9 @@ export const VALUES = {
       text: `Only if it works as it is, ${clause(set)}.`,
     })),
   Notation: ({ edit, cause, hasProvider }, context) =>
-    editing(edit, context, ({ set }) => ({
+    editing(edit, context, ({ set, restore }) => ({
       reading: cause && HINTS[cause],
-      text: `${set}.`,
+      text: `${cause === "type" && edit.forcingValues.length > 0 ? restore : set}.`,
       more: hasProvider && cause !== "type" && "If the diff persists, upgrade the provider.",
     })),
   Reformatted: ({ properties }) => ({

@@ -501,7 +501,7 @@ paths: Array<string>, };
 export type DiffReadingKind = "server-fields" | "generated" | "filled-in" | "stored-form";
 
 /**
- * One change as a report shows it. Unlike findings, rows pair list elements by content, and look inside JSON strings.
+ * One change as a report shows it. Unlike findings, rows pair list elements by content, and look inside strings.
  */
 export type DiffRow = { 
 /**
@@ -554,7 +554,7 @@ mark?: RowMark, };
  */
 export type Edit = { properties: Array<FixedProperty>, 
 /**
- * If the only property is a document, the few values inside it that force the replacement.
+ * If the only property is a document, the few values inside it that cause the action.
  */
 forcingValues: Array<InnerValue>, 
 /**
@@ -1208,7 +1208,11 @@ type: ValueType | null,
 /**
  * The value to write, as JSON; null if it is sensitive or longer than 2,000 bytes.
  */
-value: string | null, };
+value: string | null, 
+/**
+ * For a string that holds a document, the conversions inside it. `value` includes them.
+ */
+inner?: Array<PairEdit>, };
 
 /**
  * The change to one key of the new document.
@@ -1220,7 +1224,7 @@ export type PairEditKind = "convert" | "restore" | "restore-secret" | "remove";
  */
 export type PairFix = { 
 /**
- * One for each key, starting with those that force replacement.
+ * One for each key, starting with those that force replacement. An edit follows those inside its value.
  */
 edits: Array<PairEdit>, 
 /**

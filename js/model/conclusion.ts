@@ -1,6 +1,6 @@
 // Relates a conclusion to the differences of its documents.
 
-import type { Conclusion, KeyReason, KeyReasonKind, Prediction } from "../generated/types.js";
+import type { Conclusion, KeyReasonKind, Prediction } from "../generated/types.js";
 import { type Difference, diagnosisOf } from "./differences.js";
 import type { ComparedResource } from "./report.js";
 
@@ -19,9 +19,6 @@ export const isKnownChange = (difference: Difference): boolean =>
 export const isUncomparable = (difference: Difference): boolean =>
   ["unknown", "masked"].includes(difference.class) && diagnosisOf(difference).reallyChanges !== "yes";
 
-const isInside = (path: string, outer: string): boolean =>
-  outer === "" || path.startsWith(`${outer}.`) || path.startsWith(`${outer}[`);
-
 const attributeOf = (path: string): string => path.replace(/[.[].*/s, "");
 
 /** Under an inferred type, lists can be matched differently. A path without a difference of its own then selects its whole attribute. */
@@ -31,10 +28,6 @@ export function causesOf({ paths }: Prediction, differences: readonly Difference
   const attributes = new Set(paths.filter((path) => !listed.has(path)).map(attributeOf));
   return differences.filter(({ path }) => exact.has(path) || attributes.has(attributeOf(path)));
 }
-
-/** The type mismatches inside the JSON string at a path. */
-export const embeddedMismatches = ({ reasons }: Conclusion, host: string): KeyReason[] =>
-  reasons.filter(({ kind, path }) => kind === "embedded-mismatch" && isInside(path, host));
 
 export const isRespelled = (conclusion: Conclusion): boolean => hasReason(conclusion, "respelled");
 

@@ -23,7 +23,7 @@ pub fn is_needless_for_cause(plan: &ReviewedPlan, cause: &PlanCause, advice: &Ad
 
 /// Whether nothing but the values supports the advice, and an edit is their likeliest source.
 fn only_undoes_edit(advice: &Advice) -> bool {
-    if advice.when != FixWhen::IfUnintended || advice.recurring {
+    if advice.when != FixWhen::IfUnintended || advice.recurring || advice.notable {
         return false;
     }
 

@@ -58,7 +58,7 @@ fn mark_primary(plan: &ReviewedPlan, ranked: &mut [Advice]) {
         let is_way_to_proceed = recommended.is_none() && advice.when == FixWhen::IfIntended;
         advice.primary = lead == Some(position) || is_way_to_proceed;
         // The user cannot know about a possible rename, or that a change will return.
-        advice.notable = advice.recurring || advice.kind == FixKind::Move;
+        advice.notable |= advice.recurring || advice.kind == FixKind::Move;
     }
 }
 

@@ -18,7 +18,7 @@ pub fn restrict_to_questions(changed: &ChangedAttributes, advice: &mut [Advice])
 }
 
 fn suits_review(changed: &ChangedAttributes, advice: &Advice) -> bool {
-    if advice.when != FixWhen::IfUnintended {
+    if advice.when != FixWhen::IfUnintended || advice.notable {
         return true;
     }
 

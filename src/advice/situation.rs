@@ -242,7 +242,7 @@ pub struct MoveOutcome {
 #[expect(clippy::struct_excessive_bools, reason = "independent pieces of evidence")]
 pub struct Edit {
     pub properties: Vec<FixedProperty>,
-    /// If the only property is a document, the few values inside it that force the replacement.
+    /// If the only property is a document, the few values inside it that cause the action.
     pub forcing_values: Vec<InnerValue>,
     /// The paths to ignore instead. Empty if that would be unsafe or have no effect.
     pub ignorable: Vec<FixedProperty>,

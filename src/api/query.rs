@@ -218,8 +218,7 @@ impl Comparison {
                 return Vec::new();
             };
             let differences = pair.differences(&reviewed);
-            let open = differences.open_paths();
-            let mut rows = reviewed.pair_rows(&|each| open.contains(&each.path));
+            let mut rows = differences.rows().to_vec();
             add_effects(&mut rows, &differences, &predict(&differences).expected);
             rows
         })

@@ -9,7 +9,8 @@ use crate::providers::facts::{AppliedFacts, Mistyped, converted_type};
 use crate::report::{AssessedDifference, ReviewedPair, ReviewedResource, live_origin};
 use crate::rules::Scope;
 use crate::schema::{
-    Cause, Classification, Coverage, Grade, KeyReasonKind, OldIs, PairTool, Resource, SettledBy, ValueType,
+    Cause, Classification, Coverage, DiffRow, Grade, KeyReasonKind, OldIs, PairTool, Resource, SettledBy,
+    ValueType,
 };
 use crate::syntax::{self, cursor::Cursor};
 use json_diff::diagnostic::Code;
@@ -188,8 +189,11 @@ impl<'r> PairDifferences<'r> {
         self.reviewed.documents.excerpt.as_deref()
     }
 
-    pub fn open_paths(&self) -> BTreeSet<&Path> {
-        self.all.iter().filter(|each| each.is_open).map(|each| &each.assessed.path).gather()
+    /// The rows, without their effects.
+    pub fn rows(&self) -> &'r [DiffRow] {
+        let open: BTreeSet<&Path> =
+            self.all.iter().filter(|each| each.is_open).map(|each| &each.assessed.path).gather();
+        self.reviewed.pair_rows(&|each| open.contains(&each.path))
     }
 
     /// The differences that remain if the service sets the open keys.
@@ -403,10 +407,16 @@ fn is_equal_by_facts(context: &SiteContext) -> bool {
     context.resolved().equality.as_ref().is_some_and(|rule| rule.source.is_some())
 }
 
-/// Whether a difference is inside an embedded document or a keyed list of the user's rules.
+/// Whether a difference is inside an embedded document, a keyed list or a wrapped block of the user's rules.
 fn is_rematched(context: &SiteContext) -> bool {
-    let is_inside = context.differences.is_in_text(context.site.path)
-        || context.path().0.iter().any(|step| matches!(step, Step::Match(_)));
+    let paths = &context.differences.paths;
+    let mut is_opened = false;
+    paths.up(context.site.path, |path| {
+        is_opened = path != PathId::ROOT && matches!(paths.part(path), PathPart::Inside { opaque: true });
+        !is_opened
+    });
+
+    let is_inside = is_opened || context.path().0.iter().any(|step| matches!(step, Step::Match(_)));
     is_inside && !is_equal_by_facts(&host_of(context))
 }
 

@@ -26,14 +26,14 @@ pub fn add_effects(rows: &mut [DiffRow], differences: &PairDifferences, expected
     let limits = VerdictLimits::of(differences);
     let mut sources = BTreeMap::new();
     for row in rows.iter_mut().filter(|row| !matches!(row.class, Classification::Ignored(_))) {
-        let place = row.within.clone().unwrap_or_else(|| row.path.clone());
-        let is_marked = marked_lists.contains(&place);
-        let Some(source) = *sources.entry(place).or_insert_with_key(|place| source_of(&by_path, place))
-        else {
-            continue;
+        let source = match &row.within {
+            Some(value) => *sources.entry(value.clone()).or_insert_with(|| source_of(&by_path, value)),
+            None => by_path.get(&row.path).copied().or_else(|| source_of(&by_path, &row.path)),
         };
+        let Some(source) = source else { continue };
 
-        let forces = if is_marked { row.forces_replace } else { source.forces_as_written };
+        let is_marked = row.within.as_ref().is_some_and(|value| marked_lists.contains(value));
+        let forces = if is_marked { row.forces_as_written() } else { source.forces_as_written };
         let is_rejected =
             expected.verdict == PredictedVerdict::Rejected && causes.contains(row.path.as_str());
         let verdict = if is_rejected {
@@ -67,16 +67,13 @@ fn is_uncomparable(row: &DiffRow) -> bool {
         && row.really_changes != ReallyChanges::Yes
 }
 
-/// The difference at a path, else the gravest inside it, else the nearest around it.
+/// The gravest difference at a path or in its elements, else the nearest around it.
 fn source_of<'d, 'r>(by_path: &ByPath<'d, 'r>, path: &str) -> Option<&'d PairDifference<'r>> {
-    if let Some(own) = by_path.get(path) {
-        return Some(own);
-    }
-
     let elements = format!("{path}[");
     let inside = by_path.range(elements.clone()..).take_while(|(inner, _)| inner.starts_with(&elements));
     let gravest = inside
         .map(|(_, each)| *each)
+        .chain(by_path.get(path).copied())
         .max_by_key(|each| (each.forces_as_written, each.is_undecided, !each.is_settled_by_facts));
     gravest
         .or_else(|| path.rmatch_indices(['.', '[']).find_map(|(end, _)| by_path.get(&path[..end]).copied()))

@@ -30,6 +30,9 @@ use std::collections::BTreeMap;
 /// The maximum number of enclosing values checked per difference.
 const MAX_ANCESTORS: usize = 12;
 
+/// The condition for every type mismatch inside a string.
+pub const READER_CONVERTS: &str = "Equivalent only if the reader of this string converts types.";
+
 /// Whether a difference is a real change, and the evidence for that.
 #[derive(Clone, Debug)]
 pub struct Assessment {
@@ -159,8 +162,16 @@ impl Assessor {
 
     /// Assesses a difference with no evidence either way. `suggestion` is one that would resolve it.
     fn best_guess(&self, observation: &Observation, suggestion: Option<&RuleSuggestion>) -> Assessment {
-        let Observation { context, is_masked, .. } = *observation;
+        let Observation { context, cause, is_masked, .. } = *observation;
         let answer = suggestion.map_or(ReallyChanges::Yes, |rule| self.without_evidence(context, rule));
+
+        let is_lossless = cause == Cause::Type && suggestion.is_some_and(|rule| rule.grade == Grade::Certain);
+        if is_lossless
+            && answer == ReallyChanges::Unknown
+            && context.differences.is_in_text(context.site.path)
+        {
+            return Assessment::new(answer, READER_CONVERTS);
+        }
 
         // A hint describes the values, which must not happen for a secret.
         match self.by_hint(context, answer) {
@@ -210,7 +221,7 @@ impl Assessor {
         let has_known_unit = facts.iter().flat_map(|fact| &fact.normalizers).any(is_quantity);
         let contradicts_unit = has_known_unit && suggestion.cause != Cause::Empty;
 
-        if contradicts_unit || changes_embedded_content(suggestion, self.is_planned) {
+        if contradicts_unit || changes_embedded_content(suggestion) {
             ReallyChanges::Yes
         } else if suggestion.grade == Grade::Certain
             && suggestion.cause == Cause::Type
@@ -377,13 +388,13 @@ fn by_resemblance(context: &SiteContext) -> Option<Assessment> {
     Some(Assessment::new(ReallyChanges::Unknown, resemblance(&context.path(), &old, &new)?))
 }
 
-/// Whether a suggestion opens an embedded document and then hides more than the order of its lists. Between two documents, the
-/// service may also have converted a scalar.
-fn changes_embedded_content(suggestion: &RuleSuggestion, is_planned: bool) -> bool {
+/// Whether a suggestion opens an embedded document and then hides more than the order of its lists and the
+/// types of its scalars.
+fn changes_embedded_content(suggestion: &RuleSuggestion) -> bool {
     let opens = |word: &EqualityWord| word.reads_json() || *word == EqualityWord::Yaml;
     let may_be_noise = |word: EqualityWord| {
         let converts = cause::of_word(Word::Equality(word)) == Some(Cause::Type);
-        matches!(word, EqualityWord::Set | EqualityWord::Keyed) || (converts && !is_planned)
+        matches!(word, EqualityWord::Set | EqualityWord::Keyed) || converts
     };
 
     let words = suggestion.rules.iter().flat_map(|rule| &rule.words).filter_map(|term| term.word.equality());

@@ -10,12 +10,12 @@ use super::explanation::{
 use crate::diff::compare::{Differences, ListAlignment, compare};
 use crate::diff::decide::SiteContext;
 use crate::explain::suggest::arguments::names_as_written;
-use crate::explain::suggest::retyped_set::{SET_CONDITION, retyped_set};
+use crate::explain::suggest::retyped_set::{SET_CONDITION, referenced_set};
 use crate::explain::suggest::trial::{FoundSuggestion, TriedWords};
 use crate::normalize;
 use crate::rules::{EqualityWord, Term, Word};
 use crate::schema::{Cause, Grade};
-use json_diff::diff::{DiffSite, DocumentPair, DocumentRefs, PathId, PathPart};
+use json_diff::diff::{DiffSite, DocumentPair, DocumentRefs, PathId};
 use json_diff::json;
 use json_diff::kinds::ChangeKind;
 use json_diff::pulumi_value::Equality;
@@ -66,7 +66,15 @@ impl Explainer<'_> {
         suggestions: &mut Vec<RuleSuggestion>,
     ) -> Option<GroupExplanation> {
         let members = below.members(path);
-        if let Some((alignment, suggestion)) = retyped_set(&self.context_at(differences, path)) {
+        let context = self.context_at(differences, path);
+        let in_force = differences.equalities_of(path);
+        let is_paired = differences.paths.is_whole(path) && used.iter().any(Term::is_of_containers);
+        if is_paired {
+            return None;
+        }
+
+        let retyped = self.converted_set(&context, in_force).or_else(|| referenced_set(&context));
+        if let Some((alignment, suggestion)) = retyped {
             return Some(GroupExplanation {
                 path,
                 alignment: Alignment::Elements(alignment),
@@ -77,7 +85,7 @@ impl Explainer<'_> {
             });
         }
 
-        if has_container_rule(differences, path, used) {
+        if in_force.iter().any(Term::is_of_containers) {
             None
         } else if let Some(alignment) = differences.list_alignment(path) {
             self.list_group(differences, path, alignment, members, suggestions)
@@ -188,16 +196,6 @@ impl Explainer<'_> {
             members,
         })
     }
-}
-
-/// Whether a keyword already says how to match the children of a container.
-fn has_container_rule(differences: &Differences, path: PathId, used: &[Term]) -> bool {
-    let used = if differences.paths.is_whole(path) { used } else { &[] };
-    // A normalized value uses its parent's rules.
-    let is_normalized = matches!(differences.paths.part(path), PathPart::Inside { .. });
-    let rule_path = if is_normalized { differences.paths.parent(path) } else { path };
-    let in_force = differences.rule_state(rule_path).resolved.equalities();
-    in_force.iter().chain(used).any(Term::is_of_containers)
 }
 
 /// The removed or the added members of a map, as parallel lists.

@@ -20,7 +20,7 @@ mod text_diff;
 pub use crate::secrets::{
     Masking, SecretTexts, holds_secret, may_have_state_secrets, shown_value, shown_values, state_secrets,
 };
-pub use assessment::{Assessment, Assessor, Observation};
+pub use assessment::{Assessment, Assessor, Observation, READER_CONVERTS};
 pub use cause::{cause, is_unevaluated, replaces_mask};
 pub use explainer::Explainer;
 pub use explanation::{

@@ -162,6 +162,7 @@ impl Redact for (Impact, Option<Stake>) {
 impl Redact for RowOrigin {
     fn redact(&mut self, _: &Redaction) {
         self.position.0.clear();
+        self.converted = None;
     }
 }
 
@@ -297,7 +298,7 @@ redact_fields! {
     Link: from property kind;
     MovedElement: from to matched_by;
     Outcome: action at_least certainty replaces;
-    PairEdit: path kind when forces_replace r#type value;
+    PairEdit: path kind when forces_replace r#type value inner;
     PairFix: edits unavoidable remaining action traps loses;
     KnownTrap: path reason remedy;
     PlanCause: kind sources probable path old new forces affects creates reads pending inserted shifted;

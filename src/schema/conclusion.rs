@@ -217,7 +217,7 @@ impl Default for Prediction {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct PairFix {
-    /// One for each key, starting with those that force replacement.
+    /// One for each key, starting with those that force replacement. An edit follows those inside its value.
     pub edits: Vec<PairEdit>,
     /// The paths that still force replacement after all edits.
     pub unavoidable: Vec<String>,
@@ -250,6 +250,10 @@ pub struct PairEdit {
     pub r#type: Option<ValueType>,
     /// The value to write, as JSON; null if it is sensitive or longer than 2,000 bytes.
     pub value: Option<String>,
+    /// For a string that holds a document, the conversions inside it. `value` includes them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub inner: Option<Vec<PairEdit>>,
 }
 
 /// A well-known mistake with a key, from the provider knowledge base.

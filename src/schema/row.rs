@@ -11,7 +11,7 @@ use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;
 
-/// One change as a report shows it. Unlike findings, rows pair list elements by content, and look inside JSON strings.
+/// One change as a report shows it. Unlike findings, rows pair list elements by content, and look inside strings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
@@ -67,8 +67,10 @@ pub struct DiffRow {
 /// What the effects and the fix for two documents need to know about a row. It never leaves the core.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RowOrigin {
-    /// The path by index. It ends at a string that contains the value.
+    /// The keys and indexes that lead to the value in New, also inside a string.
     pub position: Path,
+    /// For a lossless type mismatch, the JSON of the value in its old type. It may be sensitive.
+    pub converted: Option<String>,
     /// Whether provider facts make the values equal.
     pub is_settled_by_facts: bool,
     /// Whether the cost of its own key forces replacement.
@@ -97,6 +99,18 @@ words! { (test)
 }
 
 impl DiffRow {
+    /// Whether it shows one scalar in two types.
+    pub fn is_mismatch(&self) -> bool {
+        let values = self.old.as_ref().zip(self.new.as_ref());
+        self.cause == Cause::Type && values.is_some_and(|(old, new)| old.r#type != new.r#type)
+    }
+
+    /// Whether it forces replacement, or would without the rule that makes its values equal.
+    pub fn forces_as_written(&self) -> bool {
+        let forces_itself = self.origin.as_ref().is_some_and(|origin| origin.forces_itself);
+        self.forces_replace || (self.class.is_same() && forces_itself)
+    }
+
     pub fn is_settled_by_facts(&self) -> bool {
         self.origin.as_ref().is_some_and(|origin| origin.is_settled_by_facts)
     }

@@ -1,6 +1,6 @@
 //! Decides whether a string holds JSON, from its first character after any whitespace. Only parsing shows whether it is valid.
 
-use json_diff::json::NodeKind;
+use json_diff::json::{self, Document, Limits, NodeKind};
 
 /// The kind of JSON value that a text starts: a map, a list or a string.
 pub fn json_kind(text: &str) -> Option<NodeKind> {
@@ -19,6 +19,14 @@ pub fn holds_json(text: &str) -> bool {
 
 pub fn holds_json_object(text: &str) -> bool {
     json_kind(text) == Some(NodeKind::Map)
+}
+
+/// Parses a text that is a JSON map or list.
+pub fn read_container(text: String) -> Option<Document> {
+    if !holds_json(&text) {
+        return None;
+    }
+    json::read(text.into_bytes(), Limits::default()).ok()
 }
 
 #[cfg(test)]

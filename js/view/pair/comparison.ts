@@ -1,10 +1,9 @@
 // Builds the verdict and the rows of one compared resource, for the terminal and the comment.
 
-import type { DiffRow, Finding, KeyReason, ValueChange } from "../../generated/types.js";
+import type { DiffRow, Finding, ValueChange } from "../../generated/types.js";
 import {
   conclusionOf,
   ENGINE_KEY_LABEL,
-  embeddedMismatches,
   engineKeys,
   ONLY_IN_NEW_LABEL,
   possiblyWriteOnly,
@@ -16,7 +15,7 @@ import type { PlainReport, Resource } from "../../model/report.js";
 import { spellingsOf } from "../../model/resources.js";
 import { groupBy } from "../../text/collections.js";
 import { limitOf } from "../limits.js";
-import { code, joinRich, plainText, rich } from "../rich-text.js";
+import { code, plainText, rich } from "../rich-text.js";
 import type { ComparisonView, PairAttribute, VerdictOptions, ViewOptions } from "../types.js";
 import { attributeView, factsNote, noteOf } from "../values/attribute.js";
 import { valueDiff, valueView } from "../values/display.js";
@@ -111,18 +110,10 @@ function rowViewer(
     ...forcingMarker(row),
     ...(onlyLabeled.has(row) && { note: factsNote(row, options) }),
     ...(notes.has(row.path) && { note: notes.get(row.path) ?? [] }),
-    ...embeddedNote(embeddedMismatches(conclusion, row.path)),
     threeWay: threeWayOf(source?.finding, options),
     ...(onlyInNew.has(row.path) && row.reallyChanges === "yes" && { label: ONLY_IN_NEW_LABEL }),
     ...(ofEngine.has(row.path) && { label: ENGINE_KEY_LABEL, notable: true, note: [] }),
   });
-}
-
-function embeddedNote(mismatches: readonly KeyReason[]): Partial<PairAttribute> {
-  if (mismatches.length === 0) return {};
-  return {
-    note: joinRich(mismatches.map(({ path, detail }) => rich`Type mismatch at ${code(path)}: ${detail}.`)),
-  };
 }
 
 /** For example "3 unchanged, 2 set by Kubernetes". */

@@ -153,19 +153,26 @@ impl Restoration<'_> {
         self.is_undo && !reviewed.has_three_sides() && (was_null || was_absent)
     }
 
-    /// The rows inside a JSON string that force the replacement. `None` if they are many, or one cannot be named with its old value.
+    /// The rows inside a string that force the replacement, or the type mismatches that cause the update.
+    /// `None` if they are many, or one cannot be named with its old value.
     fn forcing_values(&self, assigned: &[Path]) -> Option<Vec<InnerValue>> {
         let changed = self.selected.changed;
         let [document] = assigned else { return None };
         let old = &changed.reviewed.documents.old;
-        if !self.is_undo || !changed.is_replaced() || old.kind(document.find(old)?) != NodeKind::String {
+        if !self.is_undo || !(changed.is_replaced() || changed.has_only_inner_mismatches()) {
+            return None;
+        }
+        if old.kind(document.find(old)?) != NodeKind::String {
             return None;
         }
 
         let path = document.to_string();
         let mut rows = changed.plan.rows(changed.index);
-        rows.retain(|row| row.forces_replace && row.within.as_ref() == Some(&path));
-        if rows.len() > MAX_FORCING_VALUES {
+        let has_outer_row = rows.iter().any(|row| row.path == path);
+        rows.retain(|row| {
+            (row.forces_replace || !changed.is_replaced()) && row.within.as_ref() == Some(&path)
+        });
+        if has_outer_row || rows.len() > MAX_FORCING_VALUES {
             return None;
         }
         rows.into_iter().map(inner_value).collect()

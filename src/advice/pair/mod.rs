@@ -1,7 +1,9 @@
 //! Chooses the edits to the new document that remove a replacement or a spurious update, even without the user's equality rules.
 
+mod conversions;
 mod corrected;
 mod coupled;
+mod edit;
 mod in_place;
 mod reading;
 
@@ -27,16 +29,15 @@ use crate::schema::{
 };
 use crate::syntax::cursor::Cursor;
 use crate::syntax::yaml::is_alias;
+use conversions::{Conversions, Mismatches};
 use coupled::Coupling;
+use edit::{DocumentEdit, is_masked, quotable};
 use indexmap::IndexMap;
 use json_diff::json::quoted;
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
 use json_diff::sort::{Gather, Order};
 use std::collections::BTreeSet;
-
-/// The longest value that a report quotes.
-const MAX_VALUE_BYTES: usize = 2_000;
 
 /// From 2^53 on, different integers round to the same double.
 const MAX_EXACT_INTEGER: f64 = 9_007_199_254_740_992.0;
@@ -53,13 +54,6 @@ struct LeftValue {
     is_open: bool,
 }
 
-struct DocumentEdit {
-    path: Path,
-    /// The value to write, which may be sensitive.
-    json: Option<String>,
-    shown: PairEdit,
-}
-
 /// A value that is edited as a whole, and the differences in it.
 struct EditedValue<'d, 'r> {
     context: SiteContext<'r>,
@@ -67,6 +61,39 @@ struct EditedValue<'d, 'r> {
 }
 
 impl ChosenFix {
+    /// Adds the conversions in a value. It is restored as well if what is `left` of its difference forces
+    /// replacement, or is no edit.
+    fn add_conversions(
+        &mut self,
+        conversions: Conversions,
+        restoration: Option<DocumentEdit>,
+        left: LeftValue,
+    ) {
+        let Conversions { mut edits, is_complete } = conversions;
+        let is_needed = |edit: &DocumentEdit| left.forces_replace || edit.shown.when == FixWhen::Recommended;
+
+        match restoration.filter(is_needed) {
+            _ if is_complete => {}
+            None => self.left.push(left),
+            Some(mut whole) => {
+                // A string has one edit.
+                if let Some(string) = edits.pop_if(|edit| edit.path == whole.path) {
+                    whole.shown.inner = string.shown.inner;
+                }
+                // Restoring an equivalent value undoes no edit, so it needs no alternative.
+                if whole.shown.when == FixWhen::Recommended {
+                    edits.clear();
+                }
+                // The conversions must rank first, because their indexes do not hold in the restored value.
+                for edit in &mut edits {
+                    edit.shown.forces_replace = whole.shown.forces_replace;
+                }
+                edits.push(whole);
+            }
+        }
+        self.edits.extend(edits);
+    }
+
     fn described(self) -> PairFix {
         let paths = |forces: bool| -> Vec<String> {
             let left = self.left.iter().filter(|left| !left.is_open && left.forces_replace == forces);
@@ -170,7 +197,8 @@ fn choose(differences: &PairDifferences) -> Option<ChosenFix> {
         return None;
     }
 
-    let values = edited_values(differences)?;
+    let mismatches = Mismatches::of(differences);
+    let values = edited_values(differences, &mismatches)?;
     let may_undo = may_undo(differences);
     let mut uses: Vec<Option<FixWhen>> =
         values.values().map(|value| value.usage(differences, may_undo)).collect();
@@ -178,13 +206,18 @@ fn choose(differences: &PairDifferences) -> Option<ChosenFix> {
 
     let mut fix = ChosenFix { edits: Vec::new(), left: Vec::new() };
     for ((path, value), usage) in values.iter().zip(uses) {
-        match usage {
-            Some(when) => fix.edits.push(value.edit(differences, path, when)),
-            None => fix.left.push(LeftValue {
-                path: path.to_string(),
-                forces_replace: value.forces(),
-                is_open: value.is_open(differences),
-            }),
+        let restoration = usage.map(|when| value.edit(differences, path, when));
+        let is_copied_whole = usage == Some(FixWhen::Recommended) && value.is_reshaped();
+        let conversions =
+            if is_copied_whole { None } else { value.conversions(differences, &mismatches, path) };
+
+        let forces_replace =
+            conversions.as_ref().map_or(value.forces(), |each| value.forces_after(&each.edits));
+        let left = LeftValue { path: path.to_string(), forces_replace, is_open: value.is_open(differences) };
+        match (conversions, restoration) {
+            (Some(conversions), restoration) => fix.add_conversions(conversions, restoration, left),
+            (None, Some(restoration)) => fix.edits.push(restoration),
+            (None, None) => fix.left.push(left),
         }
     }
 
@@ -218,10 +251,11 @@ fn may_undo(differences: &PairDifferences) -> bool {
 /// Assigns each difference to the outermost value that must be edited as a whole.
 fn edited_values<'d, 'r>(
     differences: &'d PairDifferences<'r>,
+    mismatches: &Mismatches<'r>,
 ) -> Option<IndexMap<Path, EditedValue<'d, 'r>>> {
     let mut hosts = Vec::new();
     for part in differences.effective() {
-        let context = host_of(&part.context?);
+        let context = mismatches.list_around(&host_of(&part.context?));
         hosts.push((context.path(), context, part));
     }
     let contexts: IndexMap<&[Step], SiteContext> =
@@ -243,19 +277,51 @@ impl EditedValue<'_, '_> {
         self.parts.iter().any(|part| part.forces_as_written)
     }
 
-    /// When to restore the old value; `None` if the fix leaves it.
-    fn usage(&self, differences: &PairDifferences, may_undo: bool) -> Option<FixWhen> {
-        if self.has_open_key() || self.parts.iter().any(|part| part.is_unmatched) {
+    fn conversions(
+        &self,
+        differences: &PairDifferences,
+        mismatches: &Mismatches,
+        path: &Path,
+    ) -> Option<Conversions> {
+        if !mismatches.are_below(path) || !self.is_editable(differences) {
             return None;
         }
+        mismatches.convert(differences, &self.context, &self.parts)
+    }
+
+    /// Whether anything but the scalars that some edits convert forces replacement.
+    fn forces_after(&self, conversions: &[DocumentEdit]) -> bool {
+        if self.is_reshaped() {
+            return self.forces();
+        }
+
+        let scalars = conversions.iter().filter(|edit| edit.shown.inner.is_none());
+        let converted: BTreeSet<&Path> = scalars.map(|edit| &edit.path).gather();
+        let is_converted = |part: &PairDifference| {
+            part.assessed.cause == Cause::Type && converted.contains(&part.assessed.path)
+        };
+        self.parts.iter().any(|part| part.forces_as_written && !is_converted(part))
+    }
+
+    fn is_reshaped(&self) -> bool {
+        let SiteContext { documents, old, new, .. } = self.context;
+        old.map(|old| documents.old.kind(old)) != new.map(|new| documents.new.kind(new))
+    }
+
+    /// Whether Old says what New should have here.
+    fn is_editable(&self, differences: &PairDifferences) -> bool {
         // An edit that makes the template match the live resource is a change of the template, which can replace it.
-        if differences.is_live_against_template || self.would_replace_reference() {
+        !differences.is_live_against_template
+            && !self.parts.iter().any(|part| part.is_unmatched)
+            && !has_stored_digest(&differences.reviewed.documents.old, &self.context.path())
+    }
+
+    /// When to restore the old value; `None` if the fix leaves it.
+    fn usage(&self, differences: &PairDifferences, may_undo: bool) -> Option<FixWhen> {
+        if self.has_open_key() || self.would_replace_reference() || !self.is_editable(differences) {
             return None;
         }
         if differences.reviewed.documents.excerpt.is_some() && self.may_be_cut() {
-            return None;
-        }
-        if has_stored_digest(&differences.reviewed.documents.old, &self.context.path()) {
             return None;
         }
 
@@ -354,16 +420,11 @@ impl EditedValue<'_, '_> {
             when,
             forces_replace: self.forces(),
             r#type: old.map(|old| pulumi_value::type_of(documents.old, old)),
-            value: json.filter(|json| !is_masked && json.len() <= MAX_VALUE_BYTES).map(str::to_owned),
+            value: json.and_then(|json| quotable(json, is_masked)),
+            inner: None,
         };
         DocumentEdit { path: path.clone(), json: json.map(str::to_owned), shown }
     }
-}
-
-/// Revealing a value on the page does not put it in a fix.
-fn is_masked(differences: &PairDifferences, context: &SiteContext) -> bool {
-    differences.reviewed.explained.masking.reason(context).is_some()
-        || context.resolved().scope(Scope::Hashed).is_some()
 }
 
 /// Whether the new value should be the old one: it is equivalent, or a conversion has changed it, as from `"14.10"` to `14.1`.
@@ -411,12 +472,6 @@ fn is_accidental_conversion(
             ValueType::String | ValueType::Number | ValueType::Boolean | ValueType::List | ValueType::Map
         )
     };
-    if types == [ValueType::List, ValueType::List] {
-        // Copying the old IDs would replace references with literals.
-        let has_references = Cursor::at(documents.new, new).elements().any(Cursor::is_map);
-        let is_retyped = difference.assessed.cause == Cause::Type && really_changes == ReallyChanges::Unknown;
-        return is_retyped && !has_references;
-    }
     if types[0] == types[1] || !types.iter().all(is_data) {
         return false;
     }
@@ -493,6 +548,7 @@ fn conversion(differences: &PairDifferences, wrong: &Mistyped) -> Option<Documen
         forces_replace: false,
         r#type: Some(wrong.wanted),
         value: if is_shown { wrong.converted.clone() } else { None },
+        inner: None,
     };
     Some(DocumentEdit { path: wrong.path.clone(), json: Some(wrong.converted.clone()?), shown })
 }

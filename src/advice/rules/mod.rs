@@ -136,6 +136,7 @@ pub fn explain(subject: &Subject) -> Vec<Advice> {
             }
             let attributes = ChangedAttributes::new(subject)?;
             let mut advice = first_group(ATTRIBUTES, &|rule| rule(&attributes))?;
+            advice[0].notable = attributes.has_only_inner_mismatches();
             restrict_to_questions(&attributes, &mut advice);
             Some(advice)
         });

@@ -119,7 +119,8 @@ pub fn notation(changed: &ChangedAttributes) -> Option<Advice> {
         } else {
             select(changed, &[Diagnosis::Equivalent, Diagnosis::Similar])?
         };
-    let (cause, has_provider) = (shared_cause(&selected), has_provider(&selected));
+    let cause = if changed.has_only_inner_mismatches() { Some(Cause::Type) } else { shared_cause(&selected) };
+    let has_provider = has_provider(&selected);
     keep(&selected, &|edit| Some(Situation::Notation { edit, cause, has_provider }))
 }
 

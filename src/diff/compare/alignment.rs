@@ -57,6 +57,16 @@ const TRIED: usize = 12;
 const FEW: usize = 10;
 
 impl ListAlignment {
+    /// Two lists of one length, before any element is paired.
+    pub fn unmatched(length: usize) -> ListAlignment {
+        ListAlignment { new_of_old: vec![None; length], old_of_new: vec![None; length], keys: Vec::new() }
+    }
+
+    pub fn pair(&mut self, old: u32, new: u32) {
+        self.new_of_old[old as usize] = Some(new);
+        self.old_of_new[new as usize] = Some(old);
+    }
+
     /// The number of added elements.
     pub fn added(&self) -> usize {
         self.old_of_new.iter().filter(|old| old.is_none()).count()

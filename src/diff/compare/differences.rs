@@ -29,12 +29,12 @@ use super::path_rules::{PathRules, PathRulesMark};
 use super::pattern_walk::reach;
 use super::scope::{self, Exclusion};
 use crate::normalize::{self, NormalValue};
-use crate::rules::{Cost, RuleState, Rules, Scope};
+use crate::rules::{Cost, RuleState, Rules, Scope, Term};
 use crate::schema::{Classification, SettledBy};
 use json_diff::diagnostic::Code;
 use json_diff::diff::{
-    DiffSite, DocumentPair, DocumentPairs, DocumentRefs, NodePair, PairId, PathId, PathTree, PathTreeMark,
-    Side, SideNode,
+    DiffSite, DocumentPair, DocumentPairs, DocumentRefs, NodePair, PairId, PathId, PathPart, PathTree,
+    PathTreeMark, Side, SideNode,
 };
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Dialect, Embedded, ValueType};
@@ -209,6 +209,12 @@ impl Differences {
     #[inline]
     pub fn rule_state(&self, path: PathId) -> &RuleState {
         self.path_rules.at(path)
+    }
+
+    /// The normalizers of the value at a path. A normalized value has those of the value as written.
+    pub fn equalities_of(&self, path: PathId) -> &[Term] {
+        let is_normalized = matches!(self.paths.part(path), PathPart::Inside { .. });
+        self.rule_state(if is_normalized { self.paths.parent(path) } else { path }).resolved.equalities()
     }
 
     /// The documents that a path ends in.

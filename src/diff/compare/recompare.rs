@@ -11,6 +11,12 @@ use std::rc::Rc;
 const WHOLE: DiffSite = DiffSite { path: PathId::ROOT, kind: ChangeKind::Update };
 
 impl Differences {
+    /// The JSON of both values at a path, if both exist.
+    pub fn json_at(&self, path: PathId) -> Option<[&str; 2]> {
+        let (pair, values) = (self.pair_at(path), self.paths.values(path));
+        Some([pair.old.raw(values.old?), pair.new.raw(values.new?)])
+    }
+
     /// Compares the elements of a list as they are paired.
     pub fn with_pairing(&self, list: PathId, elements: &[PairedElement]) -> Differences {
         let pair = self.pair_at(list);
@@ -58,11 +64,11 @@ impl Differences {
         inner
     }
 
-    /// Compares the JSON documents in two strings.
-    pub fn with_documents(&self, site: DiffSite, old: Document, new: Document) -> Differences {
+    /// Compares the documents that a site's values hold.
+    pub fn with_documents(&self, site: DiffSite, [old, new]: [Document; 2], format: Embedded) -> Differences {
         let roots = NodePair::both(old.root(), new.root());
         let mut inner = self.trial(site);
-        let pair = inner.inner_pair(WHOLE, Rc::new(old), Rc::new(new), Some(Embedded::Json));
+        let pair = inner.inner_pair(WHOLE, Rc::new(old), Rc::new(new), Some(format));
         let base = inner.add_inner_path(WHOLE, true, pair, roots);
         inner.compare_below(base);
         inner

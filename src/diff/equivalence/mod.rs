@@ -10,6 +10,7 @@ mod hints;
 mod inference;
 mod key_order;
 mod matcher;
+mod mismatch;
 mod policy;
 mod values;
 
@@ -17,4 +18,5 @@ pub use arm::is_arm_expression;
 pub use hints::{is_removal, possible_noise, respelled_number, significant_whitespace};
 pub use inference::{is_generated_value, is_iam_policy, is_lossless_number, is_service_mask, is_timestamp};
 pub use matcher::{Equivalence, ValueOrigin, equivalence};
+pub use mismatch::{is_lossless_mismatch, may_hold_mismatch};
 pub use policy::{MEMBER_ORDER, same_policy_members, takes_policy_list};

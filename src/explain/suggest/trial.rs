@@ -243,6 +243,23 @@ impl Explainer<'_> {
         self.explain_trial(site, words, trial)
     }
 
+    /// Combines a list's keywords with the rules for its `paired` elements, if those resolve all differences.
+    pub fn try_on_pairs(
+        &mut self,
+        site: &TrialSite,
+        words: TriedWords,
+        paired: Differences,
+    ) -> Option<RuleSuggestion> {
+        let checkpoint = self.accepted.count();
+        let trial = Trial { words: self.words_with(site, words.terms, words.grade), opened: Some(paired) };
+        let suggestion = self.explain_trial(site, words, trial)?.suggestion?;
+        if !suggestion.settles_all || suggestion.rules.len() < 2 {
+            self.accepted.rewind(checkpoint);
+            return None;
+        }
+        Some(suggestion)
+    }
+
     /// The active keywords, then earlier suggestions up to `grade`, then `terms`.
     fn words_with<'t>(&self, site: &TrialSite, terms: &'t [Term], grade: Grade) -> Cow<'t, [Term]> {
         let in_force = site.context.resolved().equalities();

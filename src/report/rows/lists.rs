@@ -2,8 +2,10 @@
 
 use super::labels::{ancestry, values_at};
 use crate::diff::compare::Differences;
+use crate::diff::equivalence::{is_lossless_mismatch, may_hold_mismatch};
 use crate::report::{AssessedDifference, ReviewedResource};
-use crate::rules::Term;
+use crate::rules::{EqualityWord, Term, has_equality};
+use crate::schema::Cause;
 use json_diff::diff::{PairedElement, PathId, PathPart, pair_as_printed, pair_by_content};
 use json_diff::json::NodeKind;
 use json_diff::path::{Path, Step};
@@ -38,7 +40,12 @@ impl ReviewedResource {
         let mut lists = MispairedLists::new();
         for (list, children) in used {
             let is_inside_another = ancestry(compared, list).iter().any(|outer| lists.contains_key(outer));
+            // A rule has matched the elements below a path of its own, which is checked in turn.
+            let is_normalized =
+                |child: PathId| matches!(compared.paths.part(child), PathPart::Inside { opaque: false });
+            let is_delegated = children.iter().all(|child| child.is_some_and(is_normalized));
             if !is_inside_another
+                && !is_delegated
                 && let Some(elements) = self.pairing(compared, list)
                 && !agrees(compared, &children, &elements)
             {
@@ -48,15 +55,17 @@ impl ReviewedResource {
         lists
     }
 
-    /// Returns `None` if a rule, an option or a mask depends on the engine's pairing.
+    /// Returns `None` if a rule, an option or a mask depends on the engine's pairing. A set is paired again
+    /// only to show a type mismatch.
     fn pairing(&self, compared: &Differences, list: PathId) -> Option<Vec<PairedElement>> {
         let Differences { paths, pairs, .. } = compared;
         let (path, values) = (paths.path(pairs, list), paths.values(list));
         let (documents, old, new) = (pairs.documents(paths.pair_of(list)), values.old?, values.new?);
 
-        let is_normalized = matches!(paths.part(list), PathPart::Inside { .. });
-        let ruled = if is_normalized { paths.parent(list) } else { list };
-        let is_fixed = compared.rule_state(ruled).resolved.equalities().iter().any(Term::is_of_containers)
+        let rules = compared.equalities_of(list);
+        let is_set = has_equality(rules, EqualityWord::Set);
+        let may_be_retyped_set = is_set && may_hold_mismatch(compared.json_at(list)?);
+        let is_fixed = (rules.iter().any(Term::is_of_containers) && !may_be_retyped_set)
             || compared.is_named_inside(list)
             || self.has_positional_scope(&path)
             || self.explained.masking.redacts_structure(compared.rules(), documents.new, new, &path);
@@ -64,8 +73,9 @@ impl ReviewedResource {
             return None;
         }
 
-        pair_as_printed(documents, old, new)
-            .or_else(|| Some(pair_by_content(documents, old, new, self.is_excerpt(&path))))
+        let elements = pair_as_printed(documents, old, new)
+            .unwrap_or_else(|| pair_by_content(documents, old, new, self.is_excerpt(&path)));
+        (!is_set || holds_mismatch(compared, list, &elements)).then_some(elements)
     }
 
     /// Whether a rule or a sensitivity mark selects a particular element in the same property. It may not apply to that element's partner.
@@ -105,6 +115,24 @@ impl ReviewedResource {
         self.knowledge().set_block(list).is_some()
             || self.type_facts.as_ref().is_some_and(|facts| facts.is_set(list))
     }
+}
+
+/// Whether a rule has matched the elements of a list at other indexes.
+pub fn is_rematched_list(difference: &AssessedDifference) -> bool {
+    difference.class.is_same() && matches!(difference.cause, Cause::Order | Cause::KeyedOrder)
+}
+
+/// Whether paired elements have a type mismatch, or an equivalent value that may contain one.
+pub fn holds_mismatch(compared: &Differences, list: PathId, elements: &[PairedElement]) -> bool {
+    if !compared.json_at(list).is_some_and(may_hold_mismatch) {
+        return false;
+    }
+
+    let inner = compared.with_pairing(list, elements);
+    inner.all.iter().any(|each| {
+        let Some([old, new]) = inner.json_at(each.site.path) else { return false };
+        is_lossless_mismatch(old, new) || (each.classification.is_same() && may_hold_mismatch([old, new]))
+    })
 }
 
 /// Whether the engine compared only elements that are partners, and none of them moves.

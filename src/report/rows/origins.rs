@@ -1,24 +1,20 @@
 //! Says where a row of two documents is in the input, and what the rules say about its own key.
 
-use super::RowBuilder;
 use super::labels::{ancestry, values_at};
+use super::{RowBuilder, ValueLocation};
 use crate::diagnostics::range;
+use crate::diff::compare::Differences;
 use crate::diff::decide::SiteContext;
+use crate::diff::equivalence::is_lossless_mismatch;
 use crate::schema::{Action, DiffRow, EnclosingString, Range, RowOrigin};
 use json_diff::diff::{DiffSite, PairId, PathId, PathPart, Side};
 use json_diff::json::NodeKind;
-
-/// The place of a value in the two documents.
-#[derive(Default)]
-pub struct ValueLocation {
-    ranges: [Option<Range>; 2],
-    strings: Vec<EnclosingString>,
-}
+use json_diff::path::{Path, Step};
 
 impl RowBuilder<'_> {
     /// Adds the fields that only the rows of two documents have.
     pub(super) fn with_origin(&self, mut row: DiffRow, context: &SiteContext) -> DiffRow {
-        let Some(ValueLocation { ranges, strings }) = self.locate(context.site) else { return row };
+        let Some(ValueLocation { ranges, strings, position }) = self.locate(context.site) else { return row };
 
         for (value, range) in [&mut row.old, &mut row.new].into_iter().zip(ranges) {
             if let Some(value) = value {
@@ -28,8 +24,11 @@ impl RowBuilder<'_> {
         row.embedded_in = (!strings.is_empty()).then_some(strings);
 
         let has_fact = context.resolved().equality.as_ref().is_some_and(|rule| rule.source.is_some());
+        let mismatch =
+            self.compared.json_at(context.site.path).filter(|[old, new]| is_lossless_mismatch(old, new));
         row.origin = Some(RowOrigin {
-            position: self.compared.paths.positional(&self.compared.pairs, context.site.path),
+            position,
+            converted: mismatch.map(|[old, _]| old.to_owned()),
             is_settled_by_facts: row.class.is_same() && has_fact,
             forces_itself: context.effect().most == Action::Replace,
         });
@@ -47,7 +46,27 @@ impl RowBuilder<'_> {
             strings.extend(ancestors.into_iter().filter_map(|path| self.string_opened_at(path)));
         }
         let ranges = [self.range(site, Side::Old).or(old), self.range(site, Side::New).or(new)];
-        Some(ValueLocation { ranges, strings })
+        Some(ValueLocation { ranges, strings, position: self.position(outer.position.clone(), site.path) })
+    }
+
+    /// Extends the position of the compared value to a path inside it.
+    fn position(&self, Path(mut steps): Path, path: PathId) -> Path {
+        let Differences { paths, pairs, .. } = self.compared;
+        // A block that New writes as an object has no index there.
+        let mut is_in_object = false;
+        for id in ancestry(self.compared, path) {
+            match paths.part(id) {
+                _ if id == PathId::ROOT => {}
+                PathPart::Index(index) | PathPart::Keyed { index, .. } if !is_in_object => {
+                    steps.push(Step::Index(index.into()));
+                }
+                _ => steps.extend(paths.last_key(pairs, id).map(Step::Key)),
+            }
+            if let Some([_, new]) = values_at(self.compared, id) {
+                is_in_object = new.is_map();
+            }
+        }
+        Path(steps)
     }
 
     /// The range of a value, or of the string around it. `None` if the compared value is itself inside a string.

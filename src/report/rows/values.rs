@@ -4,8 +4,8 @@ use crate::diff::decide::SiteContext;
 use crate::report::ReviewedResource;
 use crate::schema::{Cause, DiffRow, ReallyChanges, ShownValue};
 use crate::syntax::cursor::Cursor;
-use json_diff::json::{self, Document, Limits, NodeKind};
-use json_diff::kinds::{ChangeKind, ValueType};
+use json_diff::json::NodeKind;
+use json_diff::kinds::ChangeKind;
 
 /// Deeper values are copied as they are written.
 const MAX_DEPTH: usize = 32;
@@ -75,25 +75,14 @@ fn is_empty(value: Cursor) -> bool {
     }
 }
 
-/// Parses the JSON object or list in a masked string, so that its rows cannot show more than the string does.
-pub fn embedded_document(value: Option<&ShownValue>) -> Option<Document> {
-    let value = value.filter(|value| value.r#type == ValueType::String)?;
-    let json =
-        value.text.as_ref().or(value.redacted_text.as_ref()).filter(|json| json.contains(['{', '[']))?;
-
-    // An unevaluated function of a template is written like an object, but has no members to address.
-    if json.starts_with(r#""{\"${"#) {
-        return None;
-    }
-
-    let string = json::read(json.clone().into_bytes(), Limits::default()).ok()?;
-    let document = json::read(Cursor::root(&string).text()?.into_bytes(), Limits::default()).ok()?;
-    Cursor::root(&document).is_container().then_some(document)
-}
-
 /// Whether a row is more than a move, a computed value or the notation of an empty one.
 pub fn is_edit(row: &DiffRow) -> bool {
     let is_noise =
         row.computed || row.moves.is_some() || matches!(row.cause, Cause::Empty | Cause::NullMissing);
     row.class.has_effect() && row.really_changes != ReallyChanges::ProbablyNot && !is_noise
+}
+
+/// Whether it is also more than a type mismatch that may be harmless.
+pub fn is_value_edit(row: &DiffRow) -> bool {
+    is_edit(row) && (row.really_changes == ReallyChanges::Yes || !row.is_mismatch())
 }

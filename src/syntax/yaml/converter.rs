@@ -14,6 +14,7 @@ use std::ops::Range;
 pub enum YamlMode {
     File(Annotations),
     Lossless,
+    Spelled,
 }
 
 impl YamlMode {
@@ -21,7 +22,7 @@ impl YamlMode {
     fn alias_budget(self, input_length: usize) -> usize {
         let minimum = match self {
             YamlMode::File(_) => 1_000_000,
-            YamlMode::Lossless => 10_000,
+            YamlMode::Lossless | YamlMode::Spelled => 10_000,
         };
         input_length.saturating_mul(10).saturating_add(minimum)
     }
@@ -158,7 +159,9 @@ impl YamlConverter<'_> {
         };
 
         let start = self.begin_node(anchor, custom_tag)?;
-        if !infers_type || is_file_key {
+        if matches!(self.mode, YamlMode::Spelled) {
+            self.write_spelling(content, is_plain, tag.is_some());
+        } else if !infers_type || is_file_key {
             self.write_scalar(content, PlainScalar::String);
         } else if is_file && matches!(content, "..." | "…") {
             self.out.push_omitted("Pass the whole document, or quote the dots if they are the value.");
@@ -184,6 +187,20 @@ impl YamlConverter<'_> {
             PlainScalar::AmbiguousNumber => self.out.json.extend(["\"\\udfff", content, "\""]),
             _ => json::push_quoted(&mut self.out.json, content),
         }
+    }
+
+    /// Marks quotes and tags with trailing whitespace, which no plain scalar has and embedded JSON allows.
+    fn write_spelling(&mut self, content: &str, is_plain: bool, has_tag: bool) {
+        // These show their quotes by their type.
+        let is_integer = json::is_number(content) && content.bytes().all(|byte| byte.is_ascii_digit());
+        let is_typed = is_integer || matches!(content, "true" | "false");
+        if is_typed && is_plain && !has_tag {
+            return self.out.json.push_str(content);
+        }
+
+        let quotes = if is_plain || is_typed { "" } else { " " };
+        let tag = if has_tag { "\t" } else { "" };
+        json::push_quoted(&mut self.out.json, &[content, quotes, tag].concat());
     }
 
     fn write_ambiguous(&mut self, content: &str) {

@@ -46,6 +46,15 @@ pub fn to_lossless_json(text: &str) -> Result<String, Problem> {
     YamlConverter::convert(text, YamlMode::Lossless).map(|writer| writer.json)
 }
 
+/// Converts one document so that scalars are equal only if they are spelled alike, unlike `"NO"` and `NO`, or
+/// `1.10` and `1.1`.
+///
+/// # Errors
+/// As [`to_lossless_json`].
+pub fn to_spelled_json(text: &str) -> Result<String, Problem> {
+    YamlConverter::convert(text, YamlMode::Spelled).map(|writer| writer.json)
+}
+
 /// How the input spells a number or a Boolean, if not as JSON does: `off`, `0644`, `True` or `0x1F`.
 pub fn other_spelling(value: Cursor<'_>) -> Option<&str> {
     let spelling = value.spelling()?;

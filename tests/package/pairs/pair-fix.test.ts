@@ -61,6 +61,18 @@ const CHANGES: [Json | undefined, Json | undefined, Record<string, string>][] = 
   [[element("x"), element("a", "1"), element("b")], [element("a"), element("b")], { "[*].n": "immutable" }],
   ['{"a":1,"b":2}', '{"b": 2, "a": 1}', { "": "json" }],
   ['{"a":1,"b":2}', '{"b": 3, "a": 1}', { "": "json", ".a": "immutable" }],
+  ['{"a":1,"b":2}', '{"a":"1","b":2}', { "": "json", ".a": "integer", ".b": "immutable" }],
+  ['{"a":1,"b":2}', '{"a":"1","b":3}', { "": "json", ".a": "immutable" }],
+  ['{"a":1,"b":2}', { a: "1", b: 3 }, { "": "json", ".a": "immutable" }],
+  ["a: 1\nb: 2\n", "a: '1'\nb: 2\n", { "": "yaml", ".a": "integer" }],
+  [[{ a: 1, b: 2 }], { a: "1", b: 3 }, { "": "one-or-many", "[*].a": "immutable" }],
+  [["1", "x", "2"], [2, "1", "x"], { "": "set", "[*]": "integer" }],
+  [
+    [element("a"), element("b", 2)],
+    [element("b", "2"), element("a")],
+    { "": "keyed(name)", "[*].n": "immutable" },
+  ],
+  [[element("a")], [element("x", 2), element("a", "1")], { "": "set", "[*].n": "immutable" }],
   [{ a: "1", b: 1 }, { a: 1, b: 2 }, { ".a": "immutable" }],
   [{ role: "web" }, { component: "web" }, {}],
   [{ role: "web", tier: 1 }, { component: "web", tier: 1 }, { ".*": "immutable" }],
@@ -146,7 +158,7 @@ test("there is no undo while a key that only Old has forces the replacement", ()
     if (!open?.keys.some(({ forcesReplace }) => forcesReplace)) continue;
 
     expect(
-      fix?.edits.filter(({ when }) => when === "if-unintended") ?? [],
+      fix?.edits.filter(({ when, kind }) => when === "if-unintended" && kind !== "convert") ?? [],
       JSON.stringify({ old, now, rules }),
     ).toEqual([]);
     forced++;

@@ -8,6 +8,7 @@ import type {
   InnerRule,
   Link,
   MovedElement,
+  PairEdit,
   PathStep,
   Prediction,
   Settlement,
@@ -296,6 +297,13 @@ function bareConclusion(conclusion: Conclusion, path: (path: string) => string):
   const { tool, expected, normalized, withRules, reasons, fix, inferred, candidates, open, reading } =
     conclusion;
   const bare = (prediction: Prediction) => ({ ...prediction, paths: prediction.paths.map(path) });
+  // The keys inside a string are part of its value.
+  const bareEdit = ({ inner, ...edit }: PairEdit): PairEdit => ({
+    ...edit,
+    kind: inner && edit.kind === "convert" ? "restore" : edit.kind,
+    path: path(edit.path),
+    value: null,
+  });
 
   return {
     tool,
@@ -304,7 +312,7 @@ function bareConclusion(conclusion: Conclusion, path: (path: string) => string):
     withRules: withRules && bare(withRules),
     reasons: reasons.map((reason) => ({ ...reason, path: path(reason.path) })),
     fix: fix && {
-      edits: fix.edits.map((edit) => ({ ...edit, path: path(edit.path), value: null })),
+      edits: fix.edits.map(bareEdit),
       unavoidable: fix.unavoidable.map(path),
       remaining: fix.remaining.map(path),
       action: fix.action,

@@ -1,0 +1,28 @@
+//! Recognizes one scalar in two types, from JSON text.
+
+use super::inference::is_lossless_number;
+use json_diff::json::is_number;
+
+/// Whether two values are a string and the number or Boolean that it converts to without loss.
+pub fn is_lossless_mismatch(old: &str, new: &str) -> bool {
+    converts_to(old, new) || converts_to(new, old)
+}
+
+fn converts_to(string: &str, other: &str) -> bool {
+    let Some(text) = string.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) else { return false };
+    match other {
+        "true" | "false" => text == other,
+        _ => is_number(other) && is_lossless_number(text.as_bytes(), other.as_bytes()),
+    }
+}
+
+/// Whether a value has a number or a Boolean in quotes, also in an embedded document. Most values have none,
+/// and need not be parsed or paired to look for a mismatch.
+pub fn may_hold_mismatch(values: [&str; 2]) -> bool {
+    let is_literal = |text: &str| matches!(text, "true" | "false") || is_number(text);
+    values.into_iter().any(|json| {
+        ['"', '\'']
+            .into_iter()
+            .any(|quote| json.split(quote).any(|part| is_literal(part.trim_end_matches('\\'))))
+    })
+}

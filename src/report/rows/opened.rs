@@ -1,0 +1,285 @@
+//! Opens a value that the engine compared whole, so that each difference inside it has a row.
+//!
+//! ```text
+//! old               new                 rows
+//! "{\"limit\": 5}"  "{\"limit\": 6}"    retry.limit
+//! "limit: 5"        "limit: '5'"        retry.limit
+//! "limit: 5 # why"  "limit: '5'"        retry.limit, and retry for the comment
+//! "{\"limit\": 5}"  {"limit": "5"}      retry.limit, and retry for the shape
+//! [{"limit": 5}]    {"limit": "5"}      retry[0].limit, and retry for the shape
+//! ```
+//!
+//! Two JSON strings are opened for any edit, and the other values only for a type mismatch.
+//!
+//! Invariant: the rows of a string come from its masked text, so they show no more than the string does. The
+//! exact text is only used to count the differences that they miss.
+
+use super::container_defaults::ContainerDefaults;
+use super::labels::{ancestry, values_at};
+use super::{MAX_NESTING, RowBuilder, understate};
+use crate::diff::compare::Differences;
+use crate::diff::equivalence::may_hold_mismatch;
+use crate::explain::READER_CONVERTS;
+use crate::report::AssessedDifference;
+use crate::rules::Term;
+use crate::schema::{
+    Cause, Classification, DiffRow, Embedded, Evidence, ReallyChanges, ShownValue, ValueType,
+};
+use crate::syntax::cursor::Cursor;
+use crate::syntax::embedded::read_container;
+use crate::syntax::yaml::{to_lossless_json, to_spelled_json};
+use json_diff::diagnostic::Problem;
+use json_diff::diff::{DiffSite, HIDDEN, NodePair, PairedElement};
+use json_diff::json::{self, Document, Limits};
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Opening {
+    JsonStrings,
+    YamlStrings,
+    JsonAndContainer,
+    BlockAndList,
+}
+
+impl RowBuilder<'_> {
+    /// The rows that replace the `outer` row of a difference, or `None` if it stays closed.
+    pub(super) fn opened_rows(
+        &mut self,
+        whole: &AssessedDifference,
+        site: DiffSite,
+        outer: &DiffRow,
+    ) -> Option<Vec<DiffRow>> {
+        let is_different = whole.class == Classification::Different;
+        if self.nesting >= MAX_NESTING || !(is_different || whole.class.is_same()) {
+            return None;
+        }
+
+        let is_edited = is_different && !whole.really_changes().is_spurious();
+        let (opening, inner) = self.open(site, outer, is_edited)?;
+        if self.has_inner_differences(site) {
+            return None;
+        }
+
+        let mut rows = self.inner_rows(inner, site.path, opening == Opening::BlockAndList);
+        let has_mismatch = rows.iter().any(DiffRow::is_mismatch);
+        let is_edited_json = is_edited && opening == Opening::JsonStrings;
+        if !has_mismatch && !is_edited_json {
+            return None;
+        }
+
+        if opening != Opening::BlockAndList {
+            mark_empty_strings_as_real(&mut rows);
+        }
+        let defaults = ContainerDefaults::of(&self.reviewed.documents, &whole.path);
+        if let Some(defaults) = &defaults {
+            defaults.clear(&mut rows);
+        }
+
+        let are_strings = matches!(opening, Opening::JsonStrings | Opening::YamlStrings);
+        if are_strings && whole.really_changes() == ReallyChanges::Unknown && understate(&rows, whole) {
+            doubt_mismatches(&mut rows);
+        }
+
+        let is_understated = understate(&rows, whole);
+        if is_understated && !has_mismatch {
+            return None;
+        }
+        let is_complete = !is_understated && self.shows_all(opening, site, outer, &rows) == Some(true);
+        if !is_complete && opening == Opening::YamlStrings {
+            // The line diff shows the others.
+            rows.retain(DiffRow::is_mismatch);
+        }
+
+        inherit_diagnosis(&mut rows, outer);
+        self.place_in(whole, &mut rows);
+        if let Some(defaults) = &defaults {
+            defaults.unmark(&mut rows);
+            defaults.doubt(&mut rows);
+        }
+
+        if is_understated {
+            rows.push(outer.clone());
+        } else if !is_complete {
+            rows.push(remainder_row(outer));
+        } else if matches!(opening, Opening::JsonAndContainer | Opening::BlockAndList) {
+            rows.push(shape_row(outer, &rows));
+        }
+        Some(rows)
+    }
+
+    /// Whether a rule has opened the value already, so that its difference stands only for the order.
+    fn has_inner_differences(&self, site: DiffSite) -> bool {
+        let is_inside = |path| path != site.path && ancestry(self.compared, path).contains(&site.path);
+        self.compared.equalities_of(site.path).iter().any(Term::is_of_containers)
+            && self.compared.all.iter().any(|each| is_inside(each.site.path))
+    }
+
+    /// Compares the contents of a row's values, if that may give rows.
+    fn open(&self, site: DiffSite, outer: &DiffRow, is_edited: bool) -> Option<(Opening, Differences)> {
+        use ValueType::{List, Map, String};
+
+        let (old, new) = (outer.old.as_ref()?, outer.new.as_ref()?);
+        let texts = [masked_json(old)?, masked_json(new)?];
+        let compare = |documents, format| self.compared.with_documents(site, documents, format);
+        let may_reshape = || {
+            let is_visible = self.compared.is_plain(site) && !texts.iter().any(|json| json.contains(HIDDEN));
+            is_visible && may_hold_mismatch(texts)
+        };
+
+        match [old.r#type, new.r#type] {
+            [String, String] if is_edited || may_hold_mismatch(texts) => match json_documents(texts) {
+                Some(documents) => Some((Opening::JsonStrings, compare(documents, Embedded::Json))),
+                None if texts[0].contains(':') && may_hold_mismatch(texts) => {
+                    let documents = yaml_documents(texts, to_lossless_json)?;
+                    Some((Opening::YamlStrings, compare(documents, Embedded::Yaml)))
+                }
+                None => None,
+            },
+            [String, List | Map] | [List | Map, String] if may_reshape() => {
+                Some((Opening::JsonAndContainer, compare(json_documents(texts)?, Embedded::Json)))
+            }
+            [List, Map] | [Map, List] if may_reshape() => {
+                let [old, new] = values_at(self.compared, site.path)?.map(sole_block);
+                let values = NodePair::both(old?.location().1, new?.location().1);
+                let element = PairedElement { values, index: 0, moved_from: None };
+                Some((Opening::BlockAndList, self.compared.with_pairing(site.path, &[element])))
+            }
+            _ => None,
+        }
+    }
+
+    /// Whether the rows miss nothing that masking or parsing has removed, such as a password or a comment.
+    /// `None` if the exact values cannot be read.
+    fn shows_all(
+        &mut self,
+        opening: Opening,
+        site: DiffSite,
+        outer: &DiffRow,
+        rows: &[DiffRow],
+    ) -> Option<bool> {
+        let exact = self.compared.json_at(site.path)?;
+        let mut count_rows = |documents, format| {
+            self.inner_rows(self.compared.with_documents(site, documents, format), site.path, false).len()
+        };
+
+        if opening == Opening::YamlStrings {
+            let is_readable = !rows.iter().any(has_ambiguous_number);
+            let keeps_comments = comments(&content(exact[0])?) == comments(&content(exact[1])?);
+            let spelled = yaml_documents(exact, to_spelled_json)?;
+            return Some(is_readable && keeps_comments && count_rows(spelled, Embedded::Yaml) == rows.len());
+        }
+
+        let is_exact = opening == Opening::BlockAndList || outer.new.as_ref()?.masked.is_none();
+        Some(is_exact || count_rows(json_documents(exact)?, Embedded::Json) <= rows.len())
+    }
+}
+
+/// `None` if the value is masked whole.
+fn masked_json(value: &ShownValue) -> Option<&str> {
+    value.text.as_deref().or(value.redacted_text.as_deref())
+}
+
+fn content(string_json: &str) -> Option<String> {
+    Cursor::root(&json::read(string_json.into(), Limits::default()).ok()?).text()
+}
+
+/// Parses containers, and strings that hold one.
+fn json_documents([old, new]: [&str; 2]) -> Option<[Document; 2]> {
+    Some([json_document(old)?, json_document(new)?])
+}
+
+fn json_document(json: &str) -> Option<Document> {
+    // An unevaluated function of a template is written like an object, but has no members to address.
+    if !json.contains(['{', '[']) || json.starts_with(r#""{\"${"#) {
+        return None;
+    }
+    read_container(if json.starts_with('"') { content(json)? } else { json.to_owned() })
+}
+
+fn yaml_documents(
+    [old, new]: [&str; 2],
+    convert: fn(&str) -> Result<String, Problem>,
+) -> Option<[Document; 2]> {
+    let read = |json| read_container(convert(&content(json)?).ok()?);
+    Some([read(old)?, read(new)?])
+}
+
+/// An object, or the only object of a list.
+fn sole_block(value: Cursor) -> Option<Cursor> {
+    match value.elements().as_slice() {
+        [element] if element.is_map() => Some(*element),
+        _ => value.is_map().then_some(value),
+    }
+}
+
+/// All text that may be a YAML comment.
+fn comments(yaml: &str) -> Vec<&str> {
+    yaml.lines().filter_map(|line| Some(line.split_once('#')?.1)).collect()
+}
+
+/// The JSON for a YAML number such as `0644` has a marker, and is not for display.
+fn has_ambiguous_number(row: &DiffRow) -> bool {
+    row.old.iter().chain(&row.new).filter_map(masked_json).any(|json| json.contains("\\udfff"))
+}
+
+/// Inside a document, an empty string is a value, as in a policy's condition.
+fn mark_empty_strings_as_real(rows: &mut [DiffRow]) {
+    for row in rows {
+        let has_empty_string =
+            row.old.iter().chain(&row.new).any(|value| value.text.as_deref() == Some("\"\""));
+        if has_empty_string && row.really_changes == ReallyChanges::Unknown {
+            row.cause = Cause::Real;
+            row.really_changes = ReallyChanges::Yes;
+        }
+    }
+}
+
+/// Evidence from the content, such as an IAM policy, does not show that anything parses the string.
+fn doubt_mismatches(rows: &mut [DiffRow]) {
+    for row in rows.iter_mut().filter(|row| row.class.has_effect() && row.is_mismatch()) {
+        row.really_changes = ReallyChanges::Unknown;
+        row.evidence = Some(Evidence { reason: READER_CONVERTS.to_owned() });
+    }
+}
+
+/// Passes on what is known only of the whole value: that a rule makes it equal, or that its difference matters.
+fn inherit_diagnosis(rows: &mut [DiffRow], outer: &DiffRow) {
+    let is_known_change = outer.really_changes == ReallyChanges::Yes && outer.evidence.is_some();
+    let types_matter = is_known_change && !has_real_change(rows);
+
+    for row in rows.iter_mut().filter(|row| row.class.has_effect()) {
+        if outer.class.is_same() {
+            row.class = outer.class;
+            if let Some(origin) = &mut row.origin {
+                origin.is_settled_by_facts = outer.is_settled_by_facts();
+            }
+        } else if types_matter && row.is_mismatch() {
+            row.really_changes = ReallyChanges::Yes;
+            row.evidence.clone_from(&outer.evidence);
+        }
+    }
+}
+
+/// The outer row stands only for what the inner ones miss, so the note on the whole value does not apply.
+fn remainder_row(outer: &DiffRow) -> DiffRow {
+    let mut row = DiffRow { within: Some(outer.path.clone()), ..outer.clone() };
+    if row.really_changes.is_spurious() {
+        return row;
+    }
+
+    let is_redacted = row.new.as_ref().is_some_and(|new| new.masked.is_some());
+    row.evidence = is_redacted.then(|| Evidence { reason: "A redacted part may differ too.".to_owned() });
+    row
+}
+
+/// The outer row stands only for the shape, so an edit inside is not counted again.
+fn shape_row(outer: &DiffRow, inner: &[DiffRow]) -> DiffRow {
+    let mut row = outer.clone();
+    if has_real_change(inner) {
+        row.really_changes = row.really_changes.min(ReallyChanges::Unknown);
+    }
+    row
+}
+
+fn has_real_change(rows: &[DiffRow]) -> bool {
+    rows.iter().any(|row| row.class.has_effect() && row.really_changes == ReallyChanges::Yes)
+}
