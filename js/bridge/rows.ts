@@ -22,7 +22,12 @@ export type PlanRow = [
   sections: string,
 ];
 
-export type SectionRows = [resources: InstanceRow[], drift: InstanceRow[], outputs: InstanceRow[]];
+export type SectionRows = [
+  resources: InstanceRow[],
+  drift: InstanceRow[],
+  outputs: InstanceRow[],
+  declarations: InstanceRow[],
+];
 
 /** The fields in which a resource differs from its template. */
 export type InstanceRow = [id: number, address: string, unchanged: number, template: number];

@@ -2,6 +2,7 @@
 
 import { evaluateGate } from "../gate/index.js";
 import { hasAction } from "../model/actions.js";
+import { listedDeclarations } from "../model/declarations.js";
 import type { GateCondition } from "../model/gate.js";
 import { isStream } from "../model/line-diff.js";
 import { isPlan, resourcesOf } from "../model/resources.js";
@@ -38,7 +39,7 @@ export function ciSummary({ shown, gated: report }: Reports, factsAreRules: bool
   const total = (action: string): number => sumBy(totals, ({ kind, count }) => (kind === action ? count : 0));
   const knowsReplacements = matches("replace") !== undefined;
   const hasOtherEffects =
-    (isPlan(report) && report.outputs.some(hasAction)) ||
+    (isPlan(report) && (report.outputs.some(hasAction) || listedDeclarations(report).length > 0)) ||
     report.diagnostics.some(({ code }) => code === "plan-actions");
 
   return {

@@ -57,6 +57,9 @@ export function migrateReport(stored: unknown): PlainReport {
     resources: mapObjects(resources, "resources", migrateFields),
     drift: mapObjects(drift, "drift", migrateFields),
     outputs: mapObjects(outputs, "outputs", migrateFields),
+    ...(fields.declarations !== undefined && {
+      declarations: mapObjects(fields.declarations, "declarations", migrateFields),
+    }),
   };
   if ((fields.format as string) === "pair") {
     return { ...fields, identical, ...unwrapPair(sections.resources), diagnostics } as PlainReport;

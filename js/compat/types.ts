@@ -101,6 +101,7 @@ export interface AliasedPlan extends Plan {
   readonly resources: AliasedResource[];
   readonly drift: AliasedResource[];
   readonly outputs: AliasedResource[];
+  readonly declarations?: AliasedResource[];
   decide(options?: PlanOptions): AliasedPlan;
   toJSON(): Pick<AliasedPlan, keyof PlainPlan | "identical">;
 }

@@ -1794,7 +1794,10 @@ AWS::SecurityLake::AwsLogSource|DataLakeArn SourceName SourceVersion||SourceName
 AWS::SecurityLake::DataLake||||d|||EncryptionConfiguration LifecycleConfiguration MetaStoreManagerRoleArn ReplicationConfiguration Tags
 AWS::SecurityLake::Subscriber|DataLakeArn|||d||AccessTypes DataLakeArn Sources SubscriberIdentity SubscriberName|SubscriberDescription Tags
 AWS::SecurityLake::SubscriberNotification|SubscriberArn||SubscriberArn|d||NotificationConfiguration SubscriberArn|
+AWS::Serverless::Api||Domain/BasePath Domain/DomainName StageName|||
+AWS::Serverless::Application|||||
 AWS::Serverless::Function|FunctionName PackageType||FunctionName||
+AWS::Serverless::HttpApi||Domain/BasePath Domain/DomainName StageName|||
 AWS::Serverless::SimpleTable|PrimaryKey TableName||TableName||
 AWS::ServerlessRepo::Application|LicenseBody Name SemanticVersion SourceCodeUrl SpdxLicenseId TemplateBody|||||Author Description Name|HomePageUrl Labels ReadmeBody
 AWS::ServiceCatalog::AcceptedPortfolioShare|AcceptLanguage PortfolioId||PortfolioId|||PortfolioId|

@@ -1566,14 +1566,18 @@ drift: Array<ResourceFields>,
 /**
  * Changed outputs of the stack or root module.
  */
-outputs: Array<ResourceFields>, };
+outputs: Array<ResourceFields>, 
+/**
+ * The changed parts of a template outside its resources, such as `Parameters.Stage`. No gate counts them.
+ */
+declarations?: Array<ResourceFields>, };
 
 /**
  * The outcome for one resource. Use its `id` to request findings.
  */
 export type ResourceFields = { 
 /**
- * Unique across the report's resources, drift and outputs.
+ * Unique across the report's resources, drift, outputs and declarations.
  */
 id: number, 
 /**
@@ -1592,6 +1596,14 @@ constructPath?: string,
  * The construct's path inside its stack, without a final `/Resource` or `/Default`. Absent if that would be ambiguous.
  */
 constructName?: string, 
+/**
+ * The name of its `Condition` in the new template, if a condition decides the action or makes it only possible.
+ */
+condition?: string, 
+/**
+ * The same for the old template.
+ */
+previousCondition?: string, 
 /**
  * Present if the resource has a `CloudFormation` type and its properties.
  */

@@ -121,8 +121,8 @@ export function planOf(handle: Handle, hasRules: boolean, live?: LiveValues): Pl
         : changedResource(text, instance, { handle, id: instance[0], format, stack });
   });
 
-  const [resources, drift, outputs] = JSON.parse(rows) as SectionRows;
-  const sections = sectionsOf({ resources, drift, outputs }, (row: InstanceRow) => {
+  const [resources, drift, outputs, declarations] = JSON.parse(rows) as SectionRows;
+  const sections = sectionsOf({ resources, drift, outputs, declarations }, (row: InstanceRow) => {
     const templateIndex = row[3];
     const build = builders[templateIndex] as (typeof builders)[number];
     return qualify(build(row), stacks);
@@ -155,7 +155,7 @@ function changedResource(template: ResourceText, instance: InstanceRow, source: 
   return withFields(fields, source.format === "diff-log" ? LOGGED_FIELDS : RESOURCE_FIELDS, source);
 }
 
-type Sections<Item> = Record<"resources" | "drift" | "outputs", Item[]>;
+type Sections<Item> = Record<"resources" | "drift" | "outputs", Item[]> & { declarations?: Item[] };
 
 const sectionsOf = <Item>(
   plan: Sections<Item>,
@@ -164,6 +164,7 @@ const sectionsOf = <Item>(
   resources: plan.resources.map(toResource),
   drift: plan.drift.map(toResource),
   outputs: plan.outputs.map(toResource),
+  ...(plan.declarations?.length && { declarations: plan.declarations.map(toResource) }),
 });
 
 /** Evaluates all lazy fields. */

@@ -78,6 +78,8 @@ export type PlaceInPlan =
   | "stackDisplayName"
   | "constructPath"
   | "constructName"
+  | "condition"
+  | "previousCondition"
   | "templateForm"
   | "previousAddress"
   | "deposed"
@@ -140,6 +142,11 @@ export interface PlainPlan {
   readonly drift: Resource[];
   /** Changed outputs of the stack or root module. */
   readonly outputs: Resource[];
+  /**
+   * The changed parts of a CloudFormation template outside its resources, with addresses such as `Parameters.Stage`.
+   * No gate counts them. Absent if there are none.
+   */
+  readonly declarations?: Resource[];
   /** The edits and events behind the changes. Every update, replacement and deletion that is not deferred is in at least one. */
   readonly causes: PlanCause[];
   /** Errors, warnings and notes about the plan and rules. */

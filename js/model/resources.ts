@@ -18,9 +18,11 @@ export function resourcesOf(report: PlainReport): readonly Resource[] {
   return report.format === "refused" ? [] : [resourceOf(report)];
 }
 
-/** Returns a report's resources, drift and outputs. */
+/** Returns a report's resources, drift, outputs and declarations. */
 export const withOthers = (report: PlainReport): readonly Resource[] =>
-  isPlan(report) ? [...report.resources, ...report.drift, ...report.outputs] : resourcesOf(report);
+  isPlan(report)
+    ? [...report.resources, ...report.drift, ...report.outputs, ...(report.declarations ?? [])]
+    : resourcesOf(report);
 
 export const spellingsOf = (report: PlainReport): readonly ValueChange[] =>
   isPlan(report) ? [] : (report.spellings ?? []);

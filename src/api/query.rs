@@ -112,6 +112,7 @@ impl Comparison {
                 Section::Planned => report.resources.push(resource),
                 Section::Drift => report.drift.push(resource),
                 Section::Output => report.outputs.push(resource),
+                Section::Declaration => report.declarations.push(resource),
             });
             report
         })

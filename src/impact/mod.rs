@@ -20,7 +20,7 @@ mod stated_type;
 mod update;
 mod uploads;
 
-use crate::model::{Listing, OldObject, ResourceChange, Section, Truth};
+use crate::model::{Listing, OldObject, ResourceChange, Truth};
 use crate::plan::UPLOAD_SOURCES;
 use crate::plan::{ChangeId, ReviewedPlan};
 use crate::providers::routine::RoutineType;
@@ -49,7 +49,7 @@ type Assessed = (Impact, Option<Stake>);
 
 /// Returns the impact of a change and its details, or `None` if it has no impact.
 pub fn assess(plan: &ReviewedPlan, id: ChangeId) -> Option<Assessed> {
-    let change = plan.change(id).filter(|change| change.section != Section::Output)?;
+    let change = plan.change(id).filter(|change| change.section.has_resources())?;
     let action = plan.happens(id);
     let mut found = assess_action(plan, id, action);
     if let Some((data_loss, stake)) = stake_of_other_object(plan, id, action) {

@@ -5,6 +5,7 @@ use super::spans::SideSpans;
 use crate::schema::{AddressMove, CallEnd, Event, ProviderMethod};
 use json_diff::diagnostic::Span;
 use json_diff::path::Path;
+use std::rc::Rc;
 
 /// How the input printed the values, if it did not print all of them exactly. A reader of complete JSON leaves this alone.
 #[derive(Clone, Debug, Default)]
@@ -79,6 +80,21 @@ pub struct CloudFormationDetails {
     pub replaced_only_if: Option<&'static str>,
     /// Whether `cdk diff` prints a possible replacement that the printed values rule out.
     pub is_updated_in_place: bool,
+    /// The names of the old and the new condition, if they decide the action or make it only possible.
+    pub condition_names: [Option<String>; 2],
+    /// The values of a declaration that may be credentials. Unlike a secret's, their copies are displayed.
+    pub masked_paths: Vec<Path>,
+    /// Whether the CDK writes this declaration for its own use.
+    pub is_bookkeeping: bool,
+    pub short_form: Option<Rc<ShortForm>>,
+}
+
+/// The values of a change as its rows show them, such as a lookup without its candidates.
+#[derive(Debug)]
+pub struct ShortForm {
+    pub sides: SideSpans,
+    /// The top-level properties that differ from the full values. Empty if the values are no maps.
+    pub properties: Vec<String>,
 }
 
 impl Default for CloudFormationDetails {
@@ -87,6 +103,10 @@ impl Default for CloudFormationDetails {
             construct_path: None,
             construct_name: None,
             stated_move: None,
+            condition_names: [None, None],
+            masked_paths: Vec::new(),
+            is_bookkeeping: false,
+            short_form: None,
             may_be_exported: None,
             attaching_holders: Some(Vec::new()),
             reevaluated_properties: Vec::new(),

@@ -307,8 +307,8 @@ redact_fields! {
     Prediction: verdict action at_least certainty paths is_assumed;
     PropertyDiff: path kind input_diff;
     ProviderCall: method end preview has_old refused ignore_changes happens disagreements changes;
-    Report: schema format identical summary stacks resources drift outputs;
-    Resource: id stack address construct_path construct_name template_form r#type previous_address deposed deferred happens plain verdict counts caused_by update_body;
+    Report: schema format identical summary stacks resources drift outputs declarations;
+    Resource: id stack address construct_path construct_name condition previous_condition template_form r#type previous_address deposed deferred happens plain verdict counts caused_by update_body;
     SecurityChange: path may_weaken grants is_new;
     Stack: name display_name tool version complete omits_unchanged in_truncated_log import_names exports_in_use removed_protections access_tables;
     StatementChange: policy is_added members is_regrouped;

@@ -33,6 +33,10 @@ pub struct Report {
     pub drift: Vec<Resource>,
     /// Changed outputs of the stack or root module.
     pub outputs: Vec<Resource>,
+    /// The changed parts of a template outside its resources, such as `Parameters.Stage`. No gate counts them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, ts(as = "Option<Vec<Resource>>", optional))]
+    pub declarations: Vec<Resource>,
 }
 
 /// The version of these types that a report says.
@@ -50,6 +54,7 @@ impl Default for Report {
             resources: Vec::new(),
             drift: Vec::new(),
             outputs: Vec::new(),
+            declarations: Vec::new(),
         }
     }
 }
@@ -107,7 +112,7 @@ impl Serialize for ActionCounts {
 #[cfg_attr(test, ts(rename = "ResourceFields"))]
 #[serde(rename_all = "camelCase")]
 pub struct Resource {
-    /// Unique across the report's resources, drift and outputs.
+    /// Unique across the report's resources, drift, outputs and declarations.
     pub id: u32,
     /// The stack name; empty for a pair of documents.
     pub stack: String,
@@ -121,6 +126,14 @@ pub struct Resource {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub construct_name: Option<String>,
+    /// The name of its `Condition` in the new template, if a condition decides the action or makes it only possible.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub condition: Option<String>,
+    /// The same for the old template.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub previous_condition: Option<String>,
     /// Present if the resource has a `CloudFormation` type and its properties.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
@@ -186,6 +199,8 @@ impl From<Outcome> for Resource {
             address: String::new(),
             construct_path: None,
             construct_name: None,
+            condition: None,
+            previous_condition: None,
             template_form: None,
             r#type: String::new(),
             previous_address: None,

@@ -39,7 +39,7 @@ impl DisplayNames {
             if matches!(redact(address), Cow::Borrowed(_)) {
                 continue;
             }
-            if change.section == Section::Output {
+            if matches!(change.section, Section::Output | Section::Declaration) {
                 let shown = self.part(address, redact);
                 self.names.entry(address.clone()).or_insert(shown);
             } else {

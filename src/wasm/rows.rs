@@ -36,7 +36,7 @@ pub fn pair_row(comparison: &Comparison) -> impl Serialize {
 /// template.
 pub fn plan_row(comparison: &Comparison) -> impl Serialize {
     let mut templates: Vec<(Resource, bool)> = Vec::new();
-    let [mut resources, mut drift, mut outputs] = [const { Vec::new() }; 3];
+    let [mut resources, mut drift, mut outputs, mut declarations] = [const { Vec::new() }; 4];
     comparison.visit_resources(&mut |section, mut resource| {
         let (id, address) = (take(&mut resource.id), take(&mut resource.address));
         let unchanged = take(&mut resource.counts.unchanged);
@@ -45,12 +45,13 @@ pub fn plan_row(comparison: &Comparison) -> impl Serialize {
             Section::Planned => &mut resources,
             Section::Drift => &mut drift,
             Section::Output => &mut outputs,
+            Section::Declaration => &mut declarations,
         };
         rows.push((id, address, unchanged, intern(&mut templates, template)));
     });
     let templates: Vec<_> =
         templates.iter().map(|(resource, is_unchanged)| (json(resource), *is_unchanged)).collect();
-    let sections = json(&[resources, drift, outputs]);
+    let sections = json(&[resources, drift, outputs, declarations]);
     let Report { schema, format, summary, stacks, .. } = comparison.overview();
     (schema, format, summary, stacks, templates, sections)
 }

@@ -99,6 +99,21 @@ test("repeated errors are one counted entry, which lists each position", async (
   expect(await violations(shown)).toEqual([]);
 });
 
+test("two templates show their declarations, and what was not read", async () => {
+  const template = (Parameters: object) =>
+    JSON.stringify({
+      Transform: "AWS::Serverless-2016-10-31",
+      Parameters,
+      Resources: { Jobs: { Type: "AWS::SQS::Queue" } },
+    });
+  await shown.set({
+    old: template({ Size: { Type: "Number", Default: 45 } }),
+    new: template({ Size: { Type: "Number", Default: 720 }, Team: { Type: "String" } }),
+  });
+  await expect.poll(inspector.addresses).toEqual(["Parameters.Size", "Parameters.Team"]);
+  expect(await inspector.texts(".alert, .line")).toMatchSnapshot();
+});
+
 describe("the text of cdk diff", () => {
   test("is a plan whose cascade names constructs", async () => {
     await inspector.paste(readFileSync("tests/corpus/cdk-diff/cascade.txt", "utf8"));

@@ -34,6 +34,7 @@ export function planBlocks(
     ...overviewBlocks(sections, groups, gate),
     ...parts.flatMap(({ blocks }) => blocks),
     { kind: "note", open: `### ${RESOLVED_TITLE}\n\n`, rows: resolved.map(listItem) },
+    paragraph("alert", inline(view.summary.unread ?? [])),
     paragraph("summary line", footer(sections, verboseHint)),
   ];
 }

@@ -1,7 +1,14 @@
 // The changes of one stack in a comment: its causes, and then one diff of everything else.
 
 import { groupBy } from "../../text/collections.js";
-import { ACCESS_TITLE, headingOf, needsHeading, remarksOf, TABLES_TITLE } from "../../view/captions.js";
+import {
+  ACCESS_TITLE,
+  DECLARATIONS_TITLE,
+  headingOf,
+  needsHeading,
+  remarksOf,
+  TABLES_TITLE,
+} from "../../view/captions.js";
 import { TRACE_TITLE } from "../../view/plan/change/trace.js";
 import { code, joinRich, plainText } from "../../view/rich-text.js";
 import type { AttributeView, ChangeView, RichText, SectionView } from "../../view/types.js";
@@ -21,8 +28,8 @@ export interface CommentPart {
 }
 
 /**
- * Splits a section into parts of a comment: the changes that get a heading, the other changes, and drift with
- * traces. `place` names the stacks, and may be empty.
+ * Splits a section into parts of a comment: the changes that get a heading, the other changes, and declarations,
+ * drift and traces. `place` names the stacks, and may be empty.
  */
 export function sectionParts(section: SectionView, place: RichText): CommentPart[] {
   const destructive = new Set(section.destructive.items);
@@ -36,6 +43,7 @@ export function sectionParts(section: SectionView, place: RichText): CommentPart
   const traces = section.traces.items.map(
     ({ name, calls }) => `${inline(code(name))}\n\n${calls.map(listItem).join("")}\n`,
   );
+  const declarations = diffBlock("routine change", hunkOf("", attributesDiff(section.declarations.items)));
   const drift = diffBlock("routine change", section.drift.items.flatMap(changeHunks));
 
   return [
@@ -53,6 +61,7 @@ export function sectionParts(section: SectionView, place: RichText): CommentPart
           kind: "note",
           rows: section.components.map((text) => `${inline(joinRich([place, text], ": "))}\n\n`),
         },
+        { ...declarations, open: `${heading(DECLARATIONS_TITLE)}\n\n${declarations.open}` },
         { ...drift, open: `${heading("Drift")}\n\n${drift.open}` },
         { kind: "note", open: `${heading(TRACE_TITLE)}\n\n`, rows: traces },
       ],

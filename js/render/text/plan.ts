@@ -3,6 +3,7 @@
 import {
   ACCESS_TITLE,
   alertedResources,
+  DECLARATIONS_TITLE,
   omissionCaption,
   RESOLVED_TITLE,
   TABLES_TITLE,
@@ -26,6 +27,7 @@ export function planLines({ causes, summary, risk, sections, resolved }: PlanVie
     ...sections.map((section) => sectionLines(section, columns, alerted)),
     listLines(`${RESOLVED_TITLE}:`, resolved, (text) => wrap(richLine(text), columns - 2)),
     summary.remarks.flatMap((remark) => wrap(richLine(remark), columns, "")),
+    summary.unread ? wrap(richLine(summary.unread), columns, "") : [],
   ]);
 }
 
@@ -78,6 +80,7 @@ function sectionLines(section: SectionView, columns: number, alerted: ReadonlySe
     ...withoutGaps(others.items.filter(isOther).map(print)),
     section.components.flatMap((text) => wrap(richLine(text), columns)),
     titled("Drift", drift.items.flatMap(print)),
+    titled(DECLARATIONS_TITLE, indent(attributeLines(section.declarations.items, columns - 2), 2)),
     titled("Outputs", indent(attributeLines(outputs.items, columns - 2), 2)),
     titled(TRACE_TITLE, indent(traceLines, 2)),
     omissions === "" ? [] : wrap([styled("dim", omissions)], columns),

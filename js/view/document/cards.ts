@@ -1,9 +1,17 @@
 // Arranges the groups of a stack as cards, under the same headings as in a comment.
 
 import { happensTo, hasAction } from "../../model/actions.js";
+import { isCdkDeclaration, listedDeclarations } from "../../model/declarations.js";
 import type { Resource } from "../../model/report.js";
 import { emptyList, groupBy } from "../../text/collections.js";
-import { ACCESS_TITLE, headingOf, needsHeading, remarksOf, TABLES_TITLE } from "../captions.js";
+import {
+  ACCESS_TITLE,
+  DECLARATIONS_TITLE,
+  headingOf,
+  needsHeading,
+  remarksOf,
+  TABLES_TITLE,
+} from "../captions.js";
 import { isDeep } from "../plan/change/cascade.js";
 import { groupAdvice, groupView } from "../plan/change/change.js";
 import { hasDataEffects } from "../plan/change/effects.js";
@@ -24,6 +32,7 @@ import { diffOf } from "../values/attributes.js";
 import { compareNames, type SectionNames, sectionsOf, totalsLabel } from "./contents.js";
 import { lazy } from "./lazy.js";
 import {
+  declarationRow,
   driftRow,
   type GroupExplanation,
   groupSlots,
@@ -191,6 +200,13 @@ export class StackCards {
     const slots = (resources: Resource[], loading: RowSlot["loading"], build: typeof restingRow): RowSlot[] =>
       resources.map((resource) => ({ resource, loading, build: () => build(resource, options) }));
     return [
+      {
+        card: this.#card("declarations", [DECLARATIONS_TITLE]),
+        slots: [
+          ...slots(listedDeclarations(this.stack), "always", declarationRow),
+          ...slots(this.stack.declarations.filter(isCdkDeclaration), "on-request", declarationRow),
+        ],
+      },
       {
         card: this.#card("outputs", ["Outputs"]),
         slots: slots(this.stack.outputs.filter(hasAction), "always", outputRow),

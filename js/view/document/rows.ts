@@ -105,6 +105,11 @@ export const outputRow = (output: Resource, options: ChangeOptions): RowView =>
     notes: [],
   });
 
+export const declarationRow = (declaration: Resource, options: ChangeOptions): RowView => ({
+  ...outputRow(declaration, options),
+  label: "declaration",
+});
+
 const harmlessHeading = (resource: Resource, label: string): ResourceHeading => ({
   ...resourceHeading(resource),
   label,

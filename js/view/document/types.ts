@@ -55,6 +55,7 @@ export const CARD_KINDS = [
   "other",
   "section",
   "standing",
+  "declarations",
   "outputs",
   "drift",
   "traces",

@@ -1,6 +1,7 @@
 // Recognizes a deployment in which everything follows from new CDK assets.
 
 import { happensTo, hasAction, isInTemplate, isRevision } from "../../model/actions.js";
+import { listedDeclarations } from "../../model/declarations.js";
 import { onlyFollowsLatest } from "../../model/latest-values.js";
 import { lookupIn } from "../../model/lookup.js";
 import type { PlainPlan, Resource } from "../../model/report.js";
@@ -15,7 +16,7 @@ import { areNewAssets } from "./assets.js";
 
 /** For example "Only assets change, in 2 resources". Empty if anything else does. */
 export function assetsHeadline(report: PlainPlan, stacks: readonly OutlinedStack[]): RichText {
-  if (changesStackItself(report)) return [];
+  if (changesStackItself(report) || listedDeclarations(report).length > 0) return [];
 
   let count = 0;
   for (const stack of stacks) {

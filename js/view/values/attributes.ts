@@ -11,6 +11,7 @@ import { groupBy } from "../../text/collections.js";
 import { limitOf } from "../limits.js";
 import { sentenceOf, sentenceRow, withSentences, withStatementChanges } from "../template/access.js";
 import { dependsOnLine, isDependsOn } from "../template/bookkeeping.js";
+import { conditionValues, mayBeTurnedOff } from "../template/conditions.js";
 import type { AttributeView, ChangeView, FoldedCount, ViewOptions } from "../types.js";
 import { attributeView, needsFinding, securityAt, valueRow, withOneCondition } from "./attribute.js";
 import { isDocument } from "./display.js";
@@ -125,11 +126,14 @@ function valuesOf(resource: Resource, options: ViewOptions): DiffView {
     if (origin === "bookkeeping") return origin;
     return value.type === "unknown" ? "computed" : "default";
   };
-  const byReason = groupBy(resource.values, reasonOf);
+  const byReason = groupBy([...conditionValues(resource), ...resource.values], reasonOf);
   const listed = byReason.get(null) ?? [];
   const { sentences, rest: wanted } = options.verbose
     ? { sentences: [], rest: listed }
     : withSentences(listed, resource, isCreated ? "+" : "-", options);
+
+  if (!options.verbose && mayBeTurnedOff(resource))
+    return { attributes: sentences, folded: foldedCounts(new Map([...byReason, ["destroyed", wanted]]), 0) };
 
   const optional = optionalValues(wanted, resource, isCreated);
   const dropped = new Set(optional.slice(limitOf(isCreated ? "createdValues" : "values", options)));

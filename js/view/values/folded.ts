@@ -24,7 +24,7 @@ export const foldedCount = (reason: FoldedCount["reason"], count: number): Folde
 });
 
 export const foldedCounts = (
-  byReason: ReadonlyMap<FoldedCount["reason"] | null, unknown[]>,
+  byReason: ReadonlyMap<FoldedCount["reason"] | null, readonly unknown[]>,
   overflow: number,
 ): FoldedCount[] =>
   (Object.keys(FOLDED_TEXT) as FoldedCount["reason"][]).flatMap((reason) => {

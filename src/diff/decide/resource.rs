@@ -306,6 +306,8 @@ impl ResourceDecision {
             id: 0,
             construct_path: None,
             construct_name: None,
+            condition: None,
+            previous_condition: None,
             template_form: None,
             stack: String::new(),
             address: String::new(),

@@ -71,7 +71,7 @@ impl ReviewedPlan {
             rewritten_policies: Vec::new(),
         };
         match action {
-            _ if change.section == Section::Output => {}
+            _ if !change.section.has_resources() => {}
             Action::Create => self.check_creation(index, &mut finder),
             Action::Delete => self.check_deletion(index, &mut finder),
             Action::Update | Action::Replace => finder.check_differences(differences),
@@ -151,7 +151,7 @@ impl ReviewedPlan {
     /// Whether a deleted resource holds a denial, as a policy may.
     fn has_denial(&self, index: ChangeId, reviewed: &ReviewedResource) -> bool {
         let old = &reviewed.documents.old;
-        let values = self.attribute_values(index);
+        let values = self.values_as(index, self.happens(index));
         let located =
             values.iter().filter_map(|each| Some((Path::parse(&each.path, PathSyntax::Own).ok()?, each)));
 

@@ -4,6 +4,7 @@ pub mod caches;
 mod counterparts;
 pub mod routine;
 mod rows;
+mod short_rows;
 mod statements;
 mod successors;
 mod swap_evidence;

@@ -9,8 +9,8 @@ use crate::providers::quirks::fold_name;
 use crate::report::markers::remove_markers;
 use crate::report::{AssessedDifference, ReviewedResource, RowFacts, clear_member_order};
 use crate::schema::{
-    Action, AddressMove, Cause, ChangeKind, Classification, DiffRow, Event, ReallyChanges, ShownValue,
-    ValueType,
+    Action, AddressMove, Cause, ChangeKind, Classification, DiffRow, Event, ReallyChanges, RowMark,
+    ShownValue, ValueType,
 };
 use crate::secret_names::NameKind;
 use crate::syntax::cursor::Cursor;
@@ -27,7 +27,7 @@ impl ReviewedPlan {
         let Some(reviewed) = self.resource(id) else { return Vec::new() };
         let change = &self.changes()[id];
         // A resource that is created or destroyed lists its values instead.
-        if change.section != Section::Output && matches!(self.happens(id), Action::Create | Action::Delete) {
+        if change.section.has_resources() && matches!(self.happens(id), Action::Create | Action::Delete) {
             return Vec::new();
         }
 
@@ -44,6 +44,10 @@ impl ReviewedPlan {
         };
         let differences = &self.analysis(id).differences;
         let mut rows = reviewed.rows(differences, facts);
+        if change.section == Section::Declaration {
+            rows.extend(whole_map_row(&reviewed));
+        }
+        self.shorten_rows(id, &mut rows);
         rows.iter_mut().for_each(clear_member_order);
         mark_rows(change, &mut rows);
         match self.happens(id) {
@@ -61,7 +65,7 @@ impl ReviewedPlan {
 
     /// The object's name attribute, unless it is masked. An ID is never used, because it can be a secret.
     pub fn object_name(&self, id: ChangeId) -> Option<String> {
-        let change = self.change(id).filter(|change| change.section != Section::Output)?;
+        let change = self.change(id).filter(|change| change.section.has_resources())?;
         let reviewed = self.resource(id)?;
         let is_created = self.happens(id) == Action::Create;
         let document = if is_created { &reviewed.documents.new } else { &reviewed.documents.old };
@@ -81,7 +85,11 @@ impl ReviewedPlan {
 pub(super) fn mark_rows(change: &ResourceChange, rows: &mut [DiffRow]) {
     for row in rows {
         row.old.iter_mut().chain(&mut row.new).for_each(|value| remove_markers(change, value));
-        row.mark = (change.tool.mark_row)(&change.r#type, row);
+        row.mark = if change.cloudformation.is_bookkeeping {
+            Some(RowMark::Bookkeeping)
+        } else {
+            (change.tool.mark_row)(&change.r#type, row)
+        };
     }
 }
 
@@ -100,6 +108,18 @@ pub(super) fn mark_computed_blocks(
             row.computed |= path.is_ok_and(|path| is_computed_block(change, reviewed, &path));
         }
     }
+}
+
+/// The row of an added or removed map, which the comparison takes for a whole resource.
+fn whole_map_row(reviewed: &ReviewedResource) -> Option<DiffRow> {
+    let (action, document) = reviewed.documents.lifecycle()?;
+    let rules = reviewed.decision().differences.rules();
+    let value = reviewed.explained.masking.value_at(rules, document, &Path::default());
+
+    Some(match action {
+        Action::Create => DiffRow { kind: ChangeKind::Add, new: value, ..real_row(String::new()) },
+        _ => DiffRow { kind: ChangeKind::Delete, old: value, ..real_row(String::new()) },
+    })
 }
 
 /// A plan writes null for the side on which an output does not exist.
@@ -168,6 +188,15 @@ fn valueless_row(path: String) -> DiffRow {
     }
 }
 
+fn real_row(path: String) -> DiffRow {
+    DiffRow {
+        class: Classification::Different,
+        cause: Cause::Real,
+        really_changes: ReallyChanges::Yes,
+        ..valueless_row(path)
+    }
+}
+
 /// Names the old and the new provider of a resource. The name of a default provider has its version.
 fn provider_row(change: &ResourceChange, reviewed: &ReviewedResource) -> Option<DiffRow> {
     let AddressMove { from, to } = change.pulumi.provider_change.as_deref()?.names()?;
@@ -178,14 +207,7 @@ fn provider_row(change: &ResourceChange, reviewed: &ReviewedResource) -> Option<
         Some(masking.shown_at(rules, (&document, document.root()), &path, NameKind::Plain))
     };
 
-    Some(DiffRow {
-        old: shown(from),
-        new: shown(to),
-        class: Classification::Different,
-        cause: Cause::Real,
-        really_changes: ReallyChanges::Yes,
-        ..valueless_row(path.to_string())
-    })
+    Some(DiffRow { old: shown(from), new: shown(to), ..real_row(path.to_string()) })
 }
 
 /// Finds `identifier`, `name`, or an attribute that is named after the type, such as `function_name` or `bucket`.

@@ -146,7 +146,7 @@ fn similarity(old: &Words, new: &Words) -> usize {
 }
 
 fn candidate(plan: &ReviewedPlan, index: ChangeId) -> SwapCandidate {
-    let values = plan.attribute_values(index);
+    let values = plan.values_as(index, plan.happens(index));
     let identity = Identity::of(plan, index, &values);
     SwapCandidate { identity, words: words_of(values, plan.happens(index) == Action::Delete) }
 }

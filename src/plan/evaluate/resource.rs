@@ -188,6 +188,7 @@ fn plan_metadata(
         undisplayed: secrets
             .iter()
             .chain(&change.pulumi.undisplayed_paths)
+            .chain(&change.cloudformation.masked_paths)
             .cloned()
             .chain(secrets.iter().flat_map(unmarked_copies))
             .collect(),
@@ -197,7 +198,7 @@ fn plan_metadata(
         secrets_follow_moves: change.terraform.secrets_follow_moves,
         configured: change.configured.clone(),
         new_is: match change.section {
-            Section::Output => NewIs::Output,
+            Section::Output | Section::Declaration => NewIs::Output,
             Section::Planned if !change.tool.plans_state => NewIs::Inputs,
             Section::Planned => NewIs::Planned,
             Section::Drift => NewIs::Service,
@@ -236,14 +237,14 @@ fn for_changes(plan_metadata: &PlanMetadata) -> PlanMetadata {
 
 /// How messages name the two sides of a change.
 fn side_labels(plan: &Plan, change: &ResourceChange) -> SideLabels {
-    let whole = if change.section == Section::Output { "The value" } else { SideLabels::default().whole };
+    let whole = if change.section.has_resources() { SideLabels::default().whole } else { "The value" };
     let (old, new) = match (plan.sides, change.section) {
         (ComparedSides::Planned, Section::Planned) if change.tool.plans_state => {
             ("in state", "in the configuration")
         }
         (ComparedSides::States, _) => ("in the old state", "in the new state"),
         (_, Section::Drift) => ("in state", "in the remote state"),
-        (_, Section::Output) => ("before", "after"),
+        (_, Section::Output | Section::Declaration) => ("before", "after"),
         _ => (SideLabels::default().old, SideLabels::default().new),
     };
     SideLabels { old, new, whole }
@@ -364,6 +365,8 @@ fn described(
         address: change.address.clone(),
         construct_path: change.cloudformation.construct_path.clone(),
         construct_name: change.cloudformation.construct_name.clone(),
+        previous_condition: change.cloudformation.condition_names[0].clone(),
+        condition: change.cloudformation.condition_names[1].clone(),
         template_form: (change.tool.template_form)(&change.r#type),
         r#type: change.r#type.clone(),
         previous_address: change.previous_address.clone(),

@@ -68,7 +68,7 @@ impl<'o> Blocks<'o> {
         let index = self.inside.get_or_init(|| {
             let mut index = Index::default();
             for (number, change) in
-                with_ids(self.objects.changes()).filter(|(_, each)| each.section != Section::Output)
+                with_ids(self.objects.changes()).filter(|(_, each)| each.section.has_resources())
             {
                 for address in change.previous_address.iter().chain([&change.address]) {
                     let parts = address_parts(address);

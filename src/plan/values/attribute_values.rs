@@ -2,7 +2,7 @@
 
 use super::computed::{is_computed_block, is_derived};
 use super::ip_addresses::has_ip_address;
-use crate::model::{ATTRIBUTES, ResourceChange, Section};
+use crate::model::{ATTRIBUTES, ChangeValues, ResourceChange, Section};
 use crate::normalize::is_empty;
 use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
@@ -25,12 +25,29 @@ const MAX_DEPTH: usize = 16;
 const ENGINE_KEYS: [&str; 4] = ["__defaults", "__internal", "__meta", "__provider"];
 
 impl ReviewedPlan {
-    /// The attributes that are not null, in input order. Lists of scalars are one value.
+    /// The attributes that are not null, in input order. Lists of scalars are one value. These are for
+    /// display: a check needs `values_as`, which has the candidates of every lookup.
     pub fn attribute_values(&self, id: ChangeId) -> Vec<AttributeValue> {
         if !self.has(id) {
             return Vec::new();
         }
-        self.values_as(id, self.happens(id))
+
+        let (change, action) = (&self.changes()[id], self.happens(id));
+        if change.section == Section::Planned
+            && matches!(action, Action::Create | Action::Delete)
+            && let Some(short) = self.review_short_form(id)
+        {
+            return values_of_side(change, &short, action == Action::Create);
+        }
+        self.values_as(id, action)
+    }
+
+    /// The comparison of a change's short form, if it has one.
+    pub(in crate::plan) fn review_short_form(&self, id: ChangeId) -> Option<ReviewedResource> {
+        let change = &self.changes()[id];
+        let sides = change.cloudformation.short_form.as_ref()?.sides.clone();
+        let short = ResourceChange { values: ChangeValues::Pair(sides), ..change.clone() };
+        self.inputs.review_change(&short, &self.resources[id].effects).ok()
     }
 
     /// The attributes that a resource would list if this were its action.

@@ -120,8 +120,12 @@ fn read_stack(
     }
 
     // A change set lists only the references that cause a change.
-    let emitter =
-        StackEmitter { stack, differ: Differ(&|_| Truth::Maybe), parameters: &StackParameters::default() };
+    let emitter = StackEmitter {
+        stack,
+        differ: Differ(&|_| Truth::Maybe),
+        parameters: &StackParameters::default(),
+        declarations: &[],
+    };
     emitter.resources(builder, &Transitions::new(resources), None);
     for resource in &drifted {
         StackEmitter { differ: Differ::STATIC, ..emitter }.drift(builder, resource);

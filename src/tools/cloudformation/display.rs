@@ -6,7 +6,7 @@
 use super::difference::Differ;
 use super::parameters::StackParameters;
 use super::ssm;
-use super::value::Expr;
+use super::value::{Expr, Label};
 use crate::model::Truth;
 
 /// Shorter secrets are too common to hide wherever they occur.
@@ -83,7 +83,7 @@ impl Formatter<'_> {
 
     fn call(self, call: &Expr, operands: &[&Expr]) -> String {
         let Expr::Call(name, _, label) = call else { return "Join".to_owned() };
-        let label = label.0.clone().map(Expr::Reference);
+        let label = label.name().map(|name| Expr::Reference(name.to_owned()));
         format!(
             "{}({})",
             name.trim_start_matches("Fn::"),
@@ -117,7 +117,7 @@ impl Formatter<'_> {
 }
 
 fn is_lookup(value: &Expr) -> bool {
-    matches!(value, Expr::Call(name, _, label) if name == "Fn::FindInMap" && label.0.is_some())
+    matches!(value, Expr::Call(_, _, Label::Lookup(_)))
 }
 
 /// The arguments of a call. A condition is not among them, because the label names it.
@@ -128,7 +128,7 @@ fn operands(value: &Expr) -> Vec<&Expr> {
             .iter()
             .filter_map(|key| argument.fields().get(*key))
             .collect(),
-        ("Fn::If", Expr::List(items)) if label.0.is_some() => items.iter().skip(1).collect(),
+        ("Fn::If", Expr::List(items)) if label.name().is_some() => items.iter().skip(1).collect(),
         (_, Expr::List(items)) => items.iter().collect(),
         _ => vec![argument],
     }

@@ -1,16 +1,18 @@
 //! Converts the transitions of a stack to the plan model.
 
+use super::declarations::ChangedDeclaration;
 use super::difference::{Differ, Symbol};
 use super::display::Formatter;
 use super::parameters::StackParameters;
 use super::profile::{CONDITIONAL, PROFILE, TYPE_CHANGE};
 use super::sdk_calls::makes_unknown_call;
+use super::short_forms::{Shortener, may_have_short_form};
 use super::transition::{Definition, Transition, Transitions};
-use super::value::{Expr, split_reference};
-use super::{access, constructs, disks, renames, revisions, warnings};
+use super::value::{Expr, Label, split_reference};
+use super::{access, constructs, disks, renames, revisions, scripts, warnings};
 use crate::model::{
-    ChangeValues, CloudFormationDetails, Dependency, OldObject, Rename, ResourceChange, Section, SideSpans,
-    Truth,
+    ChangeValues, CloudFormationDetails, Dependency, OldObject, Rename, ResourceChange, Section, ShortForm,
+    SideSpans, Truth,
 };
 use crate::schema::{Action, Certainty, Event, LinkKind, ReplaceOrder, Stated};
 use crate::tools::common::builder::PlanBuilder;
@@ -22,6 +24,7 @@ pub struct StackEmitter<'e> {
     pub stack: usize,
     pub differ: Differ<'e>,
     pub parameters: &'e StackParameters,
+    pub declarations: &'e [ChangedDeclaration],
 }
 
 impl StackEmitter<'_> {
@@ -59,20 +62,64 @@ impl StackEmitter<'_> {
     }
 
     pub fn output(&self, builder: &mut PlanBuilder, name: &str, sides: [&Expr; 2]) {
+        let change = self.named_value(builder, Section::Output, name.to_owned(), sides);
+        builder.changes.extend(change);
+    }
+
+    pub fn declarations(&self, builder: &mut PlanBuilder) {
+        for declaration in self.declarations {
+            let (sides, masked_paths) = declaration.masked();
+            if let Some(mut change) = self.declaration(builder, declaration.address(), sides.each_ref()) {
+                change.cloudformation.masked_paths = masked_paths;
+                change.cloudformation.is_bookkeeping = declaration.is_bookkeeping();
+                builder.changes.push(change);
+            }
+        }
+    }
+
+    /// An added or removed output already has a row.
+    pub fn export_names(&self, builder: &mut PlanBuilder, [old, new]: &[Expr; 2]) {
+        for name in old.fields().keys().filter(|name| !new.get(name).is_absent()) {
+            let sides = [old, new].map(|side| side.at(&[name, "Export", "Name"]));
+            let change = self.declaration(builder, format!("Outputs.{name}.Export.Name"), sides);
+            builder.changes.extend(change);
+        }
+    }
+
+    /// A declaration changes if it is edited, whatever the values of its symbols are.
+    fn declaration(
+        &self,
+        builder: &mut PlanBuilder,
+        address: String,
+        sides: [&Expr; 2],
+    ) -> Option<ResourceChange> {
+        let emitter = StackEmitter { differ: Differ::STATIC, ..*self };
+        let change = emitter.named_value(builder, Section::Declaration, address, sides)?;
+        Some(ResourceChange { certainty: Some(Certainty::Definite), ..change })
+    }
+
+    /// `None` if the value stays the same.
+    fn named_value(
+        &self,
+        builder: &mut PlanBuilder,
+        section: Section,
+        name: String,
+        sides: [&Expr; 2],
+    ) -> Option<ResourceChange> {
         let chance = self.differ.differs(sides[0], sides[1]);
         let action = match sides {
-            _ if chance == Truth::No => return,
+            _ if chance == Truth::No => return None,
             [Expr::Absent, _] => Action::Create,
             [_, Expr::Absent] => Action::Delete,
             _ => Action::Update,
         };
 
-        let mut change = ResourceChange::new(&PROFILE, Section::Output, name.to_owned(), String::new());
+        let mut change = ResourceChange::new(&PROFILE, section, name, String::new());
         change.stack = self.stack;
         change.stated = Some(Stated::of(action));
         change.certainty = Some(certainty(chance));
-        change.values = ChangeValues::Pair(self.values(builder, &mut change.secrets, sides));
-        builder.changes.push(change);
+        change.values = ChangeValues::Pair(self.values(builder, &mut change, sides));
+        Some(change)
     }
 
     fn describe(&self, resource: &Transition) -> ResourceChange {
@@ -85,6 +132,7 @@ impl StackEmitter<'_> {
             stack: self.stack,
             cloudformation: CloudFormationDetails {
                 construct_path: construct_path.map(str::to_owned),
+                condition_names: resource.condition_names.clone(),
                 replaced_only_if: resource.replaced_only_if(),
                 is_updated_in_place: resource.is_updated_in_place,
                 ..CloudFormationDetails::default()
@@ -150,7 +198,7 @@ impl StackEmitter<'_> {
         let old = if resource.action == Action::Create { None } else { resource.old.as_ref() };
         let new = if resource.is_removal() { None } else { resource.new.as_ref() };
         let [old, new] = [old, new].map(|side| side.map(|side| flatten(side, resource)).unwrap_or_default());
-        let mut sides = self.values(builder, &mut change.secrets, [&old, &new]);
+        let mut sides = self.values(builder, change, [&old, &new]);
         if !resource.has_values {
             let valueless =
                 resource.changed.keys().filter(|name| old.get(name).is_absent() && new.get(name).is_absent());
@@ -164,13 +212,34 @@ impl StackEmitter<'_> {
     fn values(
         &self,
         builder: &mut PlanBuilder,
-        secrets: &mut Vec<Path>,
+        change: &mut ResourceChange,
         [old, new]: [&Expr; 2],
     ) -> SideSpans {
         if !self.parameters.no_echo.is_empty() {
             let [old, new] = [old, new].map(without_conditions);
-            self.find_secrets(builder, [&old, &new], &mut Vec::new(), secrets);
+            self.find_secrets(builder, [&old, &new], &mut Vec::new(), &mut change.secrets);
         }
+        change.cloudformation.short_form = self.short_form(builder, [old, new]).map(Rc::new);
+        self.append(builder, [old, new])
+    }
+
+    fn short_form(&self, builder: &mut PlanBuilder, sides: [&Expr; 2]) -> Option<ShortForm> {
+        if !sides.into_iter().any(may_have_short_form) {
+            return None;
+        }
+
+        let [old, new] = Shortener { differ: self.differ, declarations: self.declarations }.shorten(sides);
+        if [&old, &new] == sides {
+            return None;
+        }
+
+        let is_shortened =
+            |name: &&String| [old.get(name), new.get(name)] != sides.map(|side| side.get(name));
+        let properties = old.keys_with(&new).filter(is_shortened).cloned().collect();
+        Some(ShortForm { sides: self.append(builder, [&old, &new]), properties })
+    }
+
+    fn append(&self, builder: &mut PlanBuilder, [old, new]: [&Expr; 2]) -> SideSpans {
         let formatter = Formatter(self.parameters);
         let [old, new] = [formatter.shown(old), formatter.planned(self.differ, old, new)]
             .map(|side| (!side.is_absent()).then(|| builder.append(&side.to_json())));
@@ -197,8 +266,8 @@ impl StackEmitter<'_> {
             return;
         }
 
-        let is_secret =
-            |value: &Expr| matches!(value, Expr::Parameter(name) if self.parameters.no_echo.contains(name));
+        let is_secret = |value: &Expr| self.parameters.is_no_echo(value);
+        let has_secret = old.contains(&is_secret) || new.contains(&is_secret);
         let moves_secret = |(old, new): (&Expr, &Expr)| old.contains(&is_secret) != new.contains(&is_secret);
         let are_aligned_lists = !old.items().is_empty() && old.items().len() == new.items().len();
 
@@ -208,7 +277,7 @@ impl StackEmitter<'_> {
                 self.find_secrets(builder, [old, new], path, found);
             }
             path.pop();
-        } else if old.contains(&is_secret) || new.contains(&is_secret) {
+        } else if has_secret && !scripts::is_edit_public([old, new], self.parameters, self.differ) {
             found.push(Path(path.clone()));
             let strings = Expr::List([old, new].into_iter().flat_map(literals).collect());
             let span = builder.append(&strings.to_json());
@@ -220,7 +289,7 @@ impl StackEmitter<'_> {
 /// A report shows only the name of a condition, so a secret in it redacts nothing.
 fn without_conditions(value: &Expr) -> Expr {
     value.rewrite(&|inner| match inner {
-        Expr::Call(name, argument, label) if name == "Fn::If" && label.0.is_some() => {
+        Expr::Call(name, argument, Label::Condition(_)) => {
             Some(Expr::call(name, argument.items().iter().skip(1).map(without_conditions).collect()))
         }
         _ => None,

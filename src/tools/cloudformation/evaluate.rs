@@ -3,7 +3,7 @@
 use super::functions;
 use super::parameters::Bindings;
 use super::transition::{Declaration, TemplateEdit};
-use super::value::{Expr, MAX_DEPTH, NODE_SIZE};
+use super::value::{Expr, Label, Lookup, MAX_DEPTH, NODE_SIZE};
 use crate::providers::quirks::may_hold_json;
 use crate::syntax::UNQUOTED;
 use crate::syntax::cursor::Cursor;
@@ -39,7 +39,7 @@ impl<'t> Evaluator<'t> {
     ) -> Evaluator<'t> {
         let mut conditions = IndexMap::new();
         conditions.extend(template.members_of("Conditions"));
-        let mappings = template.get("Mappings").map(|node| Expr::from_json(node, 0)).unwrap_or_default();
+        let mappings = Expr::as_written(template.get("Mappings"));
 
         let has_macro = |section: Cursor| section.members().any(|(key, _)| key.starts_with("Fn::"));
         let has_transform = template.get("Transform").is_some()
@@ -113,7 +113,7 @@ impl<'t> Evaluator<'t> {
 
         // The value of an ambiguous scalar depends on the YAML parser, so it stays symbolic.
         match value.scalar().and_then(|text| text.strip_suffix(UNQUOTED)) {
-            Some(text) => Expr::labeled_call("Unquoted", Expr::Text(text.to_owned()), None),
+            Some(text) => Expr::labeled_call("Unquoted", Expr::Text(text.to_owned()), Label::None),
             None => value,
         }
     }
@@ -186,7 +186,7 @@ impl<'t> Evaluator<'t> {
             return self.choose(&condition, *then, *otherwise);
         }
         let argument = self.member(name, argument);
-        self.apply(name, &argument).unwrap_or_else(|| Expr::labeled_call(name, argument, None))
+        self.apply(name, &argument).unwrap_or_else(|| Expr::labeled_call(name, argument, Label::None))
     }
 
     fn choose(&self, name: &str, then: Cursor, otherwise: Cursor) -> Expr {
@@ -198,7 +198,11 @@ impl<'t> Evaluator<'t> {
         if then == otherwise {
             return then;
         }
-        Expr::labeled_call("Fn::If", Expr::List(vec![condition, then, otherwise]), Some(name))
+        Expr::labeled_call(
+            "Fn::If",
+            Expr::List(vec![condition, then, otherwise]),
+            Label::Condition(name.to_owned()),
+        )
     }
 
     /// Applies an intrinsic function. Returns `None` if the call stays symbolic.
@@ -239,7 +243,11 @@ impl<'t> Evaluator<'t> {
         let mapping = keys[0].scalar();
         self.record_use(Declaration::Mapping, mapping.unwrap_or_default());
 
-        let found = functions::lookup(&self.mappings, keys, default, mapping);
+        let label = mapping.map_or(Label::None, |mapping| {
+            let known_keys = [&keys[1], &keys[2]].map(|key| key.scalar().map(str::to_owned));
+            Label::Lookup(Box::new(Lookup { mapping: mapping.to_owned(), known_keys }))
+        });
+        let found = functions::lookup(&self.mappings, keys, default, label);
         (found != Expr::Unknown).then(|| self.copy(&found))
     }
 

@@ -41,6 +41,11 @@ impl TypeBehavior {
         self.0.get("kind").scalar() == Some("stack")
     }
 
+    /// Whether SAM expands it to an API, which keeps its ID, and to that API's stage and domain.
+    pub fn is_sam_api(self) -> bool {
+        self.0.get("kind").scalar() == Some("api")
+    }
+
     pub fn is_telemetry(self) -> bool {
         self.0.get("kind").scalar() == Some("telemetry")
     }

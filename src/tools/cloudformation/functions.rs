@@ -1,6 +1,6 @@
 //! Intrinsic functions of evaluated arguments. Each returns `None` if its result is not known offline.
 
-use super::value::Expr;
+use super::value::{Expr, Label};
 
 pub fn join(separator: &Expr, list: &Expr) -> Option<Expr> {
     let Expr::List(items) = list else { return None };
@@ -34,17 +34,17 @@ pub fn connective(name: &str, decisive: bool, operands: &[Expr]) -> Expr {
 
 /// Evaluates `Fn::FindInMap`. An unknown key leaves a call with the entries that it could select, so that an edit to one of them is a
 /// difference and an edit to any other is not.
-pub fn lookup(map: &Expr, keys: &[Expr], default: &Expr, name: Option<&str>) -> Expr {
+pub fn lookup(map: &Expr, keys: &[Expr], default: &Expr, label: Label) -> Expr {
     let Some((key, rest)) = keys.split_first() else {
         return if map.is_absent() { default.clone() } else { map.clone() };
     };
     if let Some(key) = key.scalar() {
-        return lookup(map.get(key), rest, default, name);
+        return lookup(map.get(key), rest, default, label);
     }
     let mut arguments = vec![candidates(map, keys)];
     arguments.extend(keys.iter().filter(|key| key.scalar().is_none()).cloned());
     arguments.extend((*default != Expr::Unknown).then(|| default.clone()));
-    Expr::labeled_call("Fn::FindInMap", Expr::List(arguments), name)
+    Expr::labeled_call("Fn::FindInMap", Expr::List(arguments), label)
 }
 
 fn candidates(map: &Expr, keys: &[Expr]) -> Expr {

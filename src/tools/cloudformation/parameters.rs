@@ -163,6 +163,10 @@ impl StackParameters {
         self.sources.insert(name.to_owned(), sources);
     }
 
+    pub fn is_no_echo(&self, value: &Expr) -> bool {
+        matches!(value, Expr::Parameter(name) if self.no_echo.contains(name))
+    }
+
     /// The public Systems Manager parameter from which a parameter takes its value, unless that parameter is edited.
     pub fn public_source(&self, value: &Expr) -> Option<&str> {
         let Expr::Parameter(name) = value else { return None };
@@ -212,7 +216,7 @@ pub fn redeclared(templates: [Cursor; 2]) -> BTreeSet<String> {
 }
 
 fn declarations(template: Cursor) -> Expr {
-    template.get("Parameters").map(|node| Expr::from_json(node, 0)).unwrap_or_default()
+    Expr::as_written(template.get("Parameters"))
 }
 
 pub fn is_no_echo(declaration: &Expr) -> bool {

@@ -7,7 +7,7 @@ use super::in_place::{declines_replacement, repeats_physical_id};
 use super::profile::{REMOVED, TYPE_CHANGE};
 use super::schemas::{SchemaTable, TypeSchema};
 use super::transition::{CONDITION, DELETION_POLICY, Definition, REPLACE_POLICY, Transition, Transitions};
-use super::value::{Expr, Fields};
+use super::value::{Expr, Fields, split_reference};
 use crate::model::Truth;
 use crate::providers::assets::{ASSET_HASH_DIGITS, is_asset_hash};
 use crate::schema::Action;
@@ -61,6 +61,12 @@ pub fn predict<'s>(resource: &Transition, scope: &StackScope<'_, 's>) -> Transit
 
     if result.action != Action::NoOp {
         result.schema = schemas.get(&result.latest().r#type);
+
+        let is_conditional = resource.sides().any(|side| exists(side) < Truth::Yes);
+        if is_conditional && !may_be_removed {
+            result.condition_names =
+                [&resource.old, &resource.new].map(|side| side.as_ref()?.condition_name.clone());
+        }
     }
     result
 }
@@ -196,6 +202,10 @@ fn possible_removal(mut kept: Transition) -> Transition {
 pub fn reference_change(target: &Transition, attribute: &str) -> Truth {
     // A reference is valid only while its target exists.
     let Some(target) = target.if_kept().filter(|kept| kept.action != Action::NoOp) else { return Truth::No };
+    if is_api_id(target, attribute) {
+        return Truth::No;
+    }
+
     let behavior = target.latest().behavior();
     let change_of = |property: &str| target.changed.get(property).copied().unwrap_or_default();
     let direct = change_of(attribute.split('.').next().unwrap_or_default());
@@ -214,6 +224,14 @@ pub fn reference_change(target: &Transition, attribute: &str) -> Truth {
     direct.max(derived).max(indirect)
 }
 
+/// Whether a reference reads an ID of an existing SAM API. An edit can replace only its stage or its domain.
+fn is_api_id(target: &Transition, attribute: &str) -> bool {
+    let (Some(old), Some(new)) = (&target.old, &target.new) else { return false };
+    matches!(attribute, "" | "RootResourceId" | "RestApiId" | "ApiId" | "ApiEndpoint")
+        && old.r#type == new.r#type
+        && new.behavior().is_sam_api()
+}
+
 /// Orders resources after those that they reference (Kahn's algorithm, linear). Resources in or behind a cycle are returned second.
 pub fn dependency_order(resources: &Transitions) -> (Vec<usize>, Vec<usize>) {
     let count = resources.all.len();
@@ -221,23 +239,33 @@ pub fn dependency_order(resources: &Transitions) -> (Vec<usize>, Vec<usize>) {
     let mut waiting = vec![0_usize; count];
     let mut users = vec![Vec::new(); count];
     for (user, resource) in resources.all.iter().enumerate() {
-        let ids = resource.new.iter().flat_map(|new| new.referenced_ids());
-        for used in ids.filter_map(|id| resources.index.get(id)) {
-            waiting[user] += 1;
-            users[*used].push(user);
+        for (_, target) in resource.new.iter().flat_map(|new| &new.references) {
+            let (id, attribute) = split_reference(target);
+            if let Some(used) = resources.index.get(id)
+                && !is_api_id(&resources.all[*used], attribute)
+            {
+                waiting[user] += 1;
+                users[*used].push(user);
+            }
         }
     }
 
     let mut order: Vec<usize> = (0..count).filter(|index| waiting[*index] == 0).collect();
-    let mut next = 0;
-    while let Some(used) = order.get(next).copied() {
-        for user in &users[used] {
-            waiting[*user] -= 1;
-            if waiting[*user] == 0 {
+    let mut apis = (0..count).filter(|index| resources.all[*index].latest().behavior().is_sam_api());
+    for next in 0..count {
+        // A SAM API stands for several resources, so a cycle through it need not be one after expansion.
+        if next == order.len() {
+            let Some(api) = apis.find(|index| waiting[*index] > 0) else { break };
+            waiting[api] = 0;
+            order.push(api);
+        }
+
+        for user in &users[order[next]] {
+            if waiting[*user] == 1 {
                 order.push(*user);
             }
+            waiting[*user] = waiting[*user].saturating_sub(1);
         }
-        next += 1;
     }
     (order, (0..count).filter(|index| waiting[*index] > 0).collect())
 }

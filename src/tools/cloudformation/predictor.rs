@@ -1,6 +1,7 @@
 //! Predicts the update of a stack, and of its nested stacks, from two templates.
 
 use super::context::TemplateContext;
+use super::declarations::ChangedDeclaration;
 use super::difference::Differ;
 use super::edits;
 use super::emit::StackEmitter;
@@ -11,6 +12,7 @@ use super::predict::{StackScope, dependency_order, predict};
 use super::producers::{Location, Producer};
 use super::profile::PROFILE;
 use super::schemas::SchemaTable;
+use super::sections::changed_declarations;
 use super::ssm;
 use super::template::Template;
 use super::transition::{Definition, Transition, Transitions};
@@ -129,7 +131,9 @@ impl<'p> StackPredictor<'p> {
         self.builder.stacks[stack].display_name = self.display_name();
 
         let reread = Template::disambiguate(templates, self.builder.limits);
-        let roots = [OLD, NEW].map(|side| reread[side].as_ref().unwrap_or(&templates[side]).root());
+        let written = [OLD, NEW].map(|side| reread[side].as_ref().unwrap_or(&templates[side]));
+        let merged = written.map(|template| template.with_globals(self.builder.limits));
+        let roots = [OLD, NEW].map(|side| merged[side].as_ref().unwrap_or(written[side]).root());
         let parameters = StackParameters::new(roots, arguments);
         let mut update = StackUpdate::new(
             roots,
@@ -142,8 +146,11 @@ impl<'p> StackPredictor<'p> {
 
         self.predict_resources(&mut update, arguments, parent);
 
-        self.emit(stack, &update);
-        self.causes.extend(edits::causes(roots, &update.parameters, &update.resources));
+        let users = edits::changed_users(&update.resources);
+        let declarations = changed_declarations(roots, &update, &users);
+        self.emit(stack, &update, &declarations);
+        self.causes.extend(edits::causes(&declarations, &users));
+
         let outputs = update.output_changes();
         self.producers.push(update.into_producer(stack));
         outputs
@@ -233,8 +240,12 @@ impl<'p> StackPredictor<'p> {
 
         let mut update = Transition::new(STACK_ADDRESS.to_owned(), [old_tags, tags].map(side));
         update.action = Action::Update;
-        let emitter =
-            StackEmitter { stack: 0, differ: Differ::STATIC, parameters: &StackParameters::default() };
+        let emitter = StackEmitter {
+            stack: 0,
+            differ: Differ::STATIC,
+            parameters: &StackParameters::default(),
+            declarations: &[],
+        };
         emitter.resources(&mut self.builder, &Transitions::new(vec![update]), None);
 
         let cause =
@@ -242,17 +253,19 @@ impl<'p> StackPredictor<'p> {
         self.causes.push(Problem::new(Code::PredictionCause, cause, None));
     }
 
-    fn emit(&mut self, stack: usize, update: &StackUpdate) {
+    fn emit(&mut self, stack: usize, update: &StackUpdate, declarations: &[ChangedDeclaration]) {
         let builder = &mut self.builder;
         let secrets = builder.append(&Expr::List(update.parameters.secrets.clone()).to_json());
         builder.secrets.push(secrets);
         let differ = Differ(&|symbol| update.symbol_change(symbol));
-        let emitter = StackEmitter { stack, differ, parameters: &update.parameters };
+        let emitter = StackEmitter { stack, differ, parameters: &update.parameters, declarations };
         emitter.resources(builder, &update.resources, Some(&update.outputs));
         let [old, new] = &update.outputs;
         for name in old.keys_with(new) {
             emitter.output(builder, name, [old, new].map(|side| side.get(name).get("Value")));
         }
+        emitter.declarations(builder);
+        emitter.export_names(builder, &update.outputs);
         builder.problems.extend(open_parameters::note(update, differ));
     }
 

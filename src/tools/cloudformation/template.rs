@@ -1,10 +1,11 @@
 //! Parses a template and validates its structure.
 
 use super::booleans::EqualBooleans;
+use super::sam;
 use crate::syntax;
 use crate::syntax::cursor::Cursor;
 use json_diff::diagnostic::{Code, Problem};
-use json_diff::json::{Document, Limits, ParseFailure};
+use json_diff::json::{self, Document, Limits, ParseFailure};
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
@@ -55,6 +56,12 @@ impl Template {
         let documents = templates.each_ref().map(|template| &template.document);
         let documents = syntax::disambiguate(documents, &|scalar| booleans.json_of(scalar), limits);
         documents.map(|side| side.map(|document| Template::new(document, false)))
+    }
+
+    /// See [`sam::with_globals`].
+    pub fn with_globals(&self, limits: Limits) -> Option<Template> {
+        let merged = sam::with_globals(self.root())?;
+        Some(Template::new(json::read(merged.into(), limits).ok()?, false))
     }
 
     /// `get-template` replaces every other character, so only such a template can have lost some.

@@ -15,15 +15,15 @@ pub enum Declaration {
     Mapping,
     Condition,
     Parameter,
+    Rule,
+    Transform,
+    /// One value in the `Globals` of a SAM template.
+    Global,
 }
 
 impl Declaration {
-    pub fn noun(self) -> &'static str {
-        match self {
-            Declaration::Mapping => "mapping",
-            Declaration::Condition => "condition",
-            Declaration::Parameter => "parameter",
-        }
+    pub fn noun(self) -> String {
+        self.section().trim_end_matches('s').to_ascii_lowercase()
     }
 
     /// Its section of a template.
@@ -32,6 +32,9 @@ impl Declaration {
             Declaration::Mapping => "Mappings",
             Declaration::Condition => "Conditions",
             Declaration::Parameter => "Parameters",
+            Declaration::Rule => "Rules",
+            Declaration::Transform => "Transform",
+            Declaration::Global => "Globals",
         }
     }
 }
@@ -51,6 +54,7 @@ pub struct Definition {
     /// A map of `Metadata`, `DependsOn` and the policies.
     pub attributes: Expr,
     pub condition: Expr,
+    pub condition_name: Option<String>,
     /// Top-level properties, and the references in them.
     pub references: Vec<(String, String)>,
     /// Top-level properties, and the edited declarations that they use.
@@ -185,6 +189,8 @@ pub struct Transition<'s> {
     /// Whether the action happens.
     pub chance: Truth,
     pub reason: Option<&'static str>,
+    /// The names of its old and new condition, if they decide the action or make it only possible.
+    pub condition_names: [Option<String>; 2],
     pub retention: Retention,
     /// Top-level properties that change or may change.
     pub changed: IndexMap<String, Truth>,
@@ -211,6 +217,7 @@ impl<'s> Transition<'s> {
             action: Action::NoOp,
             chance: Truth::Yes,
             reason: None,
+            condition_names: [None, None],
             retention: Retention::Delete,
             changed: IndexMap::new(),
             forced_by: Vec::new(),

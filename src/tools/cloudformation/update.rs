@@ -13,7 +13,7 @@ use super::producers::{ChangedExport, ExportIndex, Location, Producer};
 use super::template::{Template, entries};
 use super::transition::{Definition, Transition, Transitions};
 use super::value::{Expr, split_reference};
-use super::{NEW, OLD};
+use super::{NEW, OLD, transforms};
 use crate::diagnostics::listed;
 use crate::model::Truth;
 use crate::schema::Action;
@@ -62,7 +62,7 @@ impl<'s> StackUpdate<'s> {
 
         let resources = resources(templates, &evaluators, has_same_scope);
         let outputs = [OLD, NEW].map(|side| outputs(templates[side], &evaluators[side]));
-        report_evaluation(&resources, &evaluators, problems);
+        report_evaluation(templates, &resources, &evaluators, problems);
         drop(evaluators);
 
         StackUpdate {
@@ -202,15 +202,16 @@ impl<'s> StackUpdate<'s> {
 }
 
 /// Reports transforms, undefined references and exceeded limits.
-fn report_evaluation(resources: &Transitions, evaluators: &[Evaluator; 2], problems: &mut Vec<Problem>) {
-    let has_module = resources.all.iter().any(|each| each.latest().r#type.ends_with("::MODULE"));
-    if has_module || evaluators.iter().any(Evaluator::has_transform) {
-        let message = "a template uses a transform or a module, which can add, change or remove any resource";
-        let note = "Review a change set instead: run `aws cloudformation create-change-set` or `sam deploy --no-execute-changeset`, and pass the output of `aws cloudformation describe-change-set`.";
-        problems.push(Problem::new(Code::PlanIncomplete, message, None).with_note(note));
-    } else {
-        problems.extend(unresolved_references(resources));
-    }
+fn report_evaluation(
+    templates: [Cursor; 2],
+    resources: &Transitions,
+    evaluators: &[Evaluator; 2],
+    problems: &mut Vec<Problem>,
+) {
+    // A transform may define what the template references.
+    let has_transform = evaluators.iter().any(Evaluator::has_transform);
+    let unexpanded = transforms::unexpanded(templates, resources, has_transform);
+    problems.extend(unexpanded.or_else(|| unresolved_references(resources)));
 
     if evaluators.iter().any(Evaluator::is_exhausted) {
         let message =
@@ -247,7 +248,8 @@ fn resources<'s>(
 fn definition(node: Cursor, evaluator: &Evaluator) -> Rc<Definition> {
     let r#type = node.text_of("Type").unwrap_or_default();
     let definition = Definition::new(r#type, evaluator.evaluate(node), condition(node, evaluator));
-    Rc::new(Definition { edits: evaluator.take_used_edits(), ..definition })
+    let condition_name = node.get("Condition").and_then(Cursor::written);
+    Rc::new(Definition { condition_name, edits: evaluator.take_used_edits(), ..definition })
 }
 
 fn condition(node: Cursor, evaluator: &Evaluator) -> Expr {

@@ -37,9 +37,30 @@ pub enum Expr {
     Call(String, Box<Expr>, Label),
 }
 
-/// The name of the condition or mapping that a call uses. It is only displayed, so all labels are equal.
-#[derive(Clone, Default, Eq)]
-pub struct Label(pub Option<String>);
+/// What evaluation has removed from a call. It is only displayed, so all labels are equal.
+#[derive(Clone, Eq)]
+pub enum Label {
+    None,
+    Condition(String),
+    Lookup(Box<Lookup>),
+}
+
+#[derive(Clone, PartialEq, Eq)]
+pub struct Lookup {
+    pub mapping: String,
+    /// `None` for a key that is still an argument of the call.
+    pub known_keys: [Option<String>; 2],
+}
+
+impl Label {
+    pub fn name(&self) -> Option<&str> {
+        match self {
+            Label::None => None,
+            Label::Condition(name) => Some(name),
+            Label::Lookup(lookup) => Some(&lookup.mapping),
+        }
+    }
+}
 
 impl PartialEq for Label {
     fn eq(&self, _: &Label) -> bool {
@@ -70,6 +91,10 @@ impl Expr {
         }
     }
 
+    pub fn as_written(node: Option<Cursor>) -> Expr {
+        node.map(|node| Expr::from_json(node, 0)).unwrap_or_default()
+    }
+
     /// Builds a map without its absent values.
     pub fn map(entries: &mut dyn Iterator<Item = (String, Expr)>) -> Expr {
         let mut fields = Fields::new();
@@ -78,11 +103,11 @@ impl Expr {
     }
 
     pub fn call(name: &str, arguments: Vec<Expr>) -> Expr {
-        Expr::labeled_call(name, Expr::List(arguments), None)
+        Expr::labeled_call(name, Expr::List(arguments), Label::None)
     }
 
-    pub fn labeled_call(name: &str, argument: Expr, label: Option<&str>) -> Expr {
-        Expr::Call(name.to_owned(), Box::new(argument), Label(label.map(str::to_owned)))
+    pub fn labeled_call(name: &str, argument: Expr, label: Label) -> Expr {
+        Expr::Call(name.to_owned(), Box::new(argument), label)
     }
 
     /// Flattens the parts and merges adjacent text, so that equal strings have one form.
@@ -130,6 +155,10 @@ impl Expr {
 
     pub fn get(&self, key: &str) -> &Expr {
         self.fields().get(key).unwrap_or(&Expr::Absent)
+    }
+
+    pub fn at(&self, keys: &[&str]) -> &Expr {
+        keys.iter().fold(self, |value, key| value.get(key))
     }
 
     /// The keys of two maps, each once.

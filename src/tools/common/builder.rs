@@ -3,9 +3,7 @@
 use super::extract::empty_behind;
 use super::skipped_keys::is_skipped;
 use crate::diagnostics::first_of;
-use crate::model::{
-    ChangeValues, ComparedSides, Plan, ResourceChange, Section, Segment, SegmentStatus, ToolProfile,
-};
+use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, Segment, SegmentStatus, ToolProfile};
 use crate::schema::{Action, Format, Stack};
 use crate::syntax::cursor::Cursor;
 use indexmap::IndexMap;
@@ -194,7 +192,7 @@ impl<'s> PlanBuilder<'s> {
 
     /// Drops the values of a surviving resource with a missing side, which would look like a creation or deletion.
     pub fn leave_out_lone_sides(&mut self) {
-        for change in self.changes.iter_mut().filter(|change| change.section != Section::Output) {
+        for change in self.changes.iter_mut().filter(|change| change.section.has_resources()) {
             let (ChangeValues::Pair(sides), Some(stated)) = (&change.values, &change.stated) else {
                 continue;
             };

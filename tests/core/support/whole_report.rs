@@ -45,7 +45,9 @@ pub fn fault(comparison: &Comparison, text: &str) -> Option<String> {
     let report = comparison.report();
     let diagnostics = comparison.diagnostics();
     let mut all: Vec<u32> = Vec::new();
-    for resource in report.resources.iter().chain(&report.drift).chain(&report.outputs) {
+    for resource in
+        report.resources.iter().chain(&report.drift).chain(&report.outputs).chain(&report.declarations)
+    {
         let findings = comparison.findings(resource.id);
         let ids: Vec<u32> = findings.iter().map(|finding| finding.id).collect();
         all.extend(&ids);

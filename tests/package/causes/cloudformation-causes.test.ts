@@ -220,7 +220,6 @@ describe("functions in reports", () => {
   const image = { "Fn::FindInMap": ["Images", { Ref: "AWS::Region" }, "Id"] };
 
   test.each([
-    [image, image],
     [5, choice(5)],
     [["a"], choice(["a"])],
     [{ a: 1 }, choice({ a: 1 })],
@@ -233,7 +232,7 @@ describe("functions in reports", () => {
     expect(JSON.stringify(plan.resources)).not.toMatch(/Fn::|CANARY/);
   });
 
-  test("only the mapping that the property uses is named", () => {
+  test("a lookup is a call, and each edited mapping has a row", () => {
     expect(toText(edit(image, image))).toMatchSnapshot();
   });
 

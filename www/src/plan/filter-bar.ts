@@ -22,6 +22,7 @@ const FILTERS = {
   read: "Read",
   "no-op": "Unchanged",
   drift: "Drift",
+  declarations: "Template",
   outputs: "Outputs",
   "data-loss": "Data loss",
   "possible-data-loss": "Possible data loss",

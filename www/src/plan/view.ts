@@ -7,6 +7,7 @@ import { repeat } from "lit/directives/repeat.js";
 import { groupBy } from "#package/text/collections.js";
 import { isCaveat, TABLES_TITLE } from "#package/view/captions.js";
 import { CARD_KINDS } from "#package/view/document/types.js";
+import { planAlert } from "#package/view/plan/summary/summary.js";
 import type { PlanAlert, PlanSummary } from "#package/view/types.js";
 import type { DocumentOverview } from "../report/document-types.js";
 import type { PlanResult, Result } from "../report/types.js";
@@ -57,6 +58,7 @@ function summaryView(
   return html`<h2 data-risk=${risk.worst}>${showIf(isIncomplete, "Incomplete input · ")}${title}</h2>
     ${atRiskView(plan, riskList)}
     ${summary.alerts.filter(isCaveat).map(alertView)}
+    ${summary.unread && alertView(planAlert("prediction", "note", summary.unread))}
     ${showIf(hasRisk || causes !== "", totals)}
     ${otherRisksView(plan, riskList)}
     ${tablesLink(plan)}

@@ -6,7 +6,7 @@ import type { StackHeading } from "#package/view/plan/outline/stacks.js";
 import type { PlanHeading } from "#package/view/report.js";
 import type { ActionTotal } from "#package/view/types.js";
 
-export type Section = "resources" | "drift" | "outputs";
+export type Section = "resources" | "drift" | "outputs" | "declarations";
 
 /** Shared links store these names. */
 export type Filter =
@@ -15,6 +15,7 @@ export type Filter =
   | ActionTotal["kind"]
   | "drift"
   | "outputs"
+  | "declarations"
   | "data-loss"
   | "possible-data-loss"
   | "avoidable";

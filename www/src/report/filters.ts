@@ -1,6 +1,7 @@
 // Assigns each row of a plan's document to the filters that show it.
 
 import { happensTo, hasAction, isPast } from "#package/model/actions.js";
+import { isCdkDeclaration } from "#package/model/declarations.js";
 import { isLost } from "#package/model/impact.js";
 import type { PlainPlan, Resource } from "#package/model/report.js";
 import { notableDrift } from "#package/view/plan/outline/drift.js";
@@ -22,6 +23,8 @@ export function filtersByResource(
   const filters = new Map<Resource, Filter[]>();
   for (const resource of plan.resources) filters.set(resource, filtersOf(resource, offered.has(resource)));
   for (const output of plan.outputs.filter(hasAction)) filters.set(output, ["changes", "outputs"]);
+  for (const each of plan.declarations ?? [])
+    filters.set(each, isCdkDeclaration(each) ? ["declarations"] : ["changes", "declarations"]);
   for (const { causing, others } of stacks.map(notableDrift))
     for (const resource of [...others, ...causing]) filters.set(resource, ["drift"]);
   return filters;

@@ -150,6 +150,7 @@ function mapResources(
     resources: report.resources.map(reduced),
     drift: report.drift.map(reduced),
     outputs: report.outputs.map(reduced),
+    ...(report.declarations && { declarations: report.declarations.map(reduced) }),
   };
 }
 
@@ -214,6 +215,8 @@ function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan
     stack: resource.stack,
     ...(resource.constructPath && { constructPath: resource.constructPath }),
     ...(resource.constructName && { constructName: resource.constructName }),
+    ...(resource.condition && { condition: resource.condition }),
+    ...(resource.previousCondition && { previousCondition: resource.previousCondition }),
     ...(resource.templateForm && { templateForm: resource.templateForm }),
     ...(resource.qualifiedAddress && { qualifiedAddress: names.address(resource.qualifiedAddress) }),
     previousAddress: previousAddress && names.address(previousAddress),

@@ -10,11 +10,13 @@ import { shortAddress } from "../../../text/names.js";
 import { firstSegments, segmentsOf } from "../../../text/path-syntax.js";
 import { textFor } from "../../../text/strings.js";
 import { code, enumerate, fromMarkup, joinRich, rich } from "../../rich-text.js";
+import { conditionCause } from "../../template/conditions.js";
 import type { RichText } from "../../types.js";
 import { foldedRows } from "../../values/attributes.js";
 import { displayPath } from "../../values/json-format.js";
 
 interface EventFacts {
+  resource: Resource;
   paths: RichText;
   /** Without one, `paths` is "the value". */
   hasPath: boolean;
@@ -62,7 +64,7 @@ const EVENT_TEXT = {
     rich`The state has the value of ${paths} in ${other ?? "another attribute"}`,
   unreturned: ({ paths }) => rich`The provider did not return ${paths}`,
   disabled: "`lifecycle.enabled` is false",
-  condition: "Its condition changed",
+  condition: ({ resource }) => conditionCause(resource),
   "type-change": "The resource type changed",
   "no-input-change": ({ paths, hasPath }) =>
     rich`The provider reports a change${hasPath ? rich` to ${paths}` : ""}, but no input differs`,
@@ -116,7 +118,14 @@ function clause(causes: [Because, ...Because[]], resource: Resource): RichText {
     const text = EVENT_TEXT[event] ?? event;
     return typeof text === "string"
       ? fromMarkup(text)
-      : text({ paths, hasPath: labels.some(Boolean), other, isCreation: action === "create", reasons });
+      : text({
+          resource,
+          paths,
+          hasPath: labels.some(Boolean),
+          other,
+          isCreation: action === "create",
+          reasons,
+        });
   }
 
   if (other === null) return rich`${paths} ${textFor(CHANGED_BY, by)}`;

@@ -106,6 +106,7 @@ function buildGraph(
     return {
       ...set,
       ...(isDependent && set.destructive && objectNameOf(resources, attributes)),
+      ...(isDependent && first.condition && { condition: first.condition }),
       edges: incomingEdges(node, nodeParents, nodeOf),
       depth: 0,
       isExternal: external.has(first),
@@ -180,7 +181,7 @@ function collapseDependents(
   const keyOf = (resource: Resource) => {
     const ofParents = new Set(parents.get(resource)?.map((parent) => rowsOf(parent.resource)));
     ofParents.delete("[]");
-    return [rowsOf(resource), ...[...ofParents].sort()].join();
+    return [resource.condition, rowsOf(resource), ...[...ofParents].sort()].join();
   };
 
   // The links of a chain stay apart, although their names may differ only in a number.
@@ -198,6 +199,7 @@ function collapseDependents(
     if (staysApart) return resource;
     return JSON.stringify([
       resource.type,
+      resource.condition,
       heading.label,
       heading.symbol,
       parents.get(resource)?.map((each) => [each.resource.id, each.via]),

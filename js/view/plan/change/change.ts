@@ -17,6 +17,7 @@ import { firstOf } from "../../../text/strings.js";
 import { fullName, setName } from "../../captions.js";
 import { code, joinRich, nonEmpty, rich } from "../../rich-text.js";
 import { changesAccess } from "../../template/access.js";
+import { conditionNote } from "../../template/conditions.js";
 import { namedProse } from "../../template/references.js";
 import type { AdviceView, AttributeView, ChangeView, ResourceSet, RichText } from "../../types.js";
 import { diffOf } from "../../values/attributes.js";
@@ -212,7 +213,7 @@ export function driftView(resource: Resource, options: ChangeOptions = {}): Chan
 export function notesOf(resource: Resource, tool: Tool | undefined): RichText[] {
   const { deferred, because } = resource;
   const { action, reasons } = happensTo(resource);
-  const notes: RichText[] = [];
+  const notes = nonEmpty(conditionNote(resource));
   if (deferred !== null) notes.push(rich`Deferred to a later run: ${code(deferred)}.`);
   if (isPast(resource)) return notes;
 

@@ -289,6 +289,8 @@ function similarityKey(resource: Resource): string {
     ...fields,
     previousAddress === null,
     isRoutine(resource),
+    resource.condition,
+    resource.previousCondition,
     resource.counterpart?.fate,
     isOnlyNamed(resource),
     impactKey(resource),

@@ -1,6 +1,7 @@
 // Builds the rows of one stack, up to the display limits.
 
 import { happensTo, hasAction, isAvoidable } from "../../../model/actions.js";
+import { listedDeclarations } from "../../../model/declarations.js";
 import { isLost } from "../../../model/impact.js";
 import { onlyFollowsLatest } from "../../../model/latest-values.js";
 import type { PlainPlan, Resource } from "../../../model/report.js";
@@ -19,13 +20,18 @@ import type { ChangeOptions } from "./options.js";
 import { type ChangeGroup, groupOf, membersOf, type Outline } from "./outline.js";
 
 export function sectionRows(
-  { resources, drift, outputs }: Pick<PlainPlan, "resources" | "drift" | "outputs">,
+  {
+    resources,
+    drift,
+    outputs,
+    declarations = [],
+  }: Pick<PlainPlan, "resources" | "drift" | "outputs" | "declarations">,
   outline: Outline,
   given: ChangeOptions,
 ): Omit<SectionView, "title" | "stack" | "headline"> {
   const options = { shownAdvice: new Map<string, string>(), ...given };
   const listed = limitOf("listed", options);
-  const outputRows = truncate(outputs.filter(hasAction), listed, (output) => outputViews(output, options));
+  const shownDeclarations = options.verbose ? declarations : listedDeclarations({ declarations });
 
   const hasRow = new Set([...outline.destructive, ...outline.updates].flatMap(({ roots }) => roots));
   const places = { hasRow, counted: new Set<Resource>(), shown: new Set<Resource>() };
@@ -48,7 +54,9 @@ export function sectionRows(
     components: componentLines(components),
     tables: tableLines(options),
     drift: driftRows({ drift, resources }, options),
-    outputs: { ...outputRows, items: outputRows.items.flat() },
+    declarations: namedValueRows(shownDeclarations, options),
+    cdkDeclarations: declarations.length - shownDeclarations.length,
+    outputs: namedValueRows(outputs.filter(hasAction), options),
     traces: traceViews(resources, options),
     omittedDocuments: documents.length - shownDocuments.length,
     unchanged: options.tool?.countsUnchanged
@@ -139,6 +147,14 @@ function claimMembers(group: ChangeGroup, claimed: Set<Resource>): Resource[] {
   return unclaimed;
 }
 
+function namedValueRows(values: readonly Resource[], options: ChangeOptions): Truncated<AttributeView> {
+  const { items, omitted } = truncate(values, limitOf("listed", options), (each) =>
+    outputViews(each, options),
+  );
+  return { items: items.flat(), omitted };
+}
+
+/** The rows of an output or a declaration. Their paths start with its name. */
 export function outputViews(output: Resource, options: ChangeOptions): AttributeView[] {
   const name = displayName(output, false);
   const { action } = happensTo(output);

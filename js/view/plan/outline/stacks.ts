@@ -5,6 +5,7 @@ import type { PlainPlan, Resource } from "../../../model/report.js";
 import { groupBy } from "../../../text/collections.js";
 import { code } from "../../rich-text.js";
 import { referenceNamesOf } from "../../template/references.js";
+import { lacksOnlyNamedParts } from "../../template/unread.js";
 import type { SectionView, ViewOptions } from "../../types.js";
 import { shortNamesOf } from "../resource/short-names.js";
 import { hasNoteAsNextStep, isShownAsFragment } from "../summary/fragment.js";
@@ -18,6 +19,7 @@ import { outlineOf, stackOutlines } from "./outline.js";
 export type StackHeading = Pick<SectionView, "title" | "stack" | "headline">;
 
 export interface OutlinedStack extends Pick<PlainPlan, "resources" | "drift" | "outputs"> {
+  declarations: Resource[];
   heading: StackHeading;
   outline: Outline;
   options: ChangeOptions;
@@ -29,12 +31,14 @@ export function stacksOf(report: PlainPlan, options: ViewOptions): OutlinedStack
   const resources = byStack(report.resources);
   const drift = byStack(report.drift);
   const outputs = byStack(report.outputs);
+  const declarations = byStack(report.declarations ?? []);
   const stacks = new Map(report.stacks.map((stack) => [stack.name, stack]));
-  const names = new Set([resources, stacks, drift, outputs].flatMap((map) => [...map.keys()]));
+  const names = new Set([resources, stacks, drift, outputs, declarations].flatMap((map) => [...map.keys()]));
 
   const { verbose, surface } = options;
   const isReview = options.isReview || options.gated || !isQuestion(report);
   const isFragment = isShownAsFragment(report, options);
+  const namesGaps = lacksOnlyNamedParts(report);
   const hasFormatNote = hasNoteAsNextStep(report);
   // An error that no stack accounts for could belong to any of them.
   const hasStrayError = hasPlanErrors(report) && report.stacks.every(({ complete }) => complete);
@@ -46,6 +50,7 @@ export function stacksOf(report: PlainPlan, options: ViewOptions): OutlinedStack
       resources: resources.get(name) ?? [],
       drift: drift.get(name) ?? [],
       outputs: outputs.get(name) ?? [],
+      declarations: declarations.get(name) ?? [],
     };
 
     const isComplete = complete && !hasStrayError;
@@ -59,7 +64,7 @@ export function stacksOf(report: PlainPlan, options: ViewOptions): OutlinedStack
     const heading: StackHeading = {
       title: [],
       stack: null,
-      headline: headlineOf(totals, others, { isComplete, isFragment }),
+      headline: headlineOf(totals, others, { isComplete, isFragment, namesGaps }),
     };
     if (names.size > 1) {
       const isUnchanged = isComplete && totals.length + others.length === 0;

@@ -2,10 +2,12 @@
 
 import type { Diagnostic } from "../../../generated/types.js";
 import { hasAction, isPast, isRoutine } from "../../../model/actions.js";
+import { repeatsDeclarations } from "../../../model/declarations.js";
 import { lacksValues } from "../../../model/labels.js";
 import type { PlainPlan, Resource } from "../../../model/report.js";
 import { isValuelessReplacement, rowsOf } from "../../../model/rows.js";
 import { WITH_KEY_LISTS, WITHOUT_VALUES } from "../../../tools/index.js";
+import { namesUnreadParts } from "../../template/unread.js";
 import type { ViewOptions } from "../../types.js";
 
 const isFragmentError = ({ code }: Diagnostic): boolean => code === "plan-fragment";
@@ -37,9 +39,11 @@ const INPUT_NOTES: readonly Diagnostic["code"][] = [
 /** Returns the diagnostics to display. Those of the report keep their severity. */
 export function shownDiagnostics(report: PlainPlan, options: ViewOptions = {}): Diagnostic[] {
   const isFragment = isShownAsFragment(report, options);
-  const all = report.diagnostics.map(
-    (each): Diagnostic => (isFragment && isFragmentError(each) ? { ...each, severity: "note" } : each),
-  );
+  const isRepeated = (each: Diagnostic) =>
+    repeatsDeclarations(each, report) || (!options.verbose && namesUnreadParts(each));
+  const all = report.diagnostics
+    .filter((each) => !isRepeated(each))
+    .map((each): Diagnostic => (isFragment && isFragmentError(each) ? { ...each, severity: "note" } : each));
   if (options.verbose) return all;
 
   const nextStep = hasNoteAsNextStep(report) ? all.find(isFormatNote) : undefined;

@@ -16,6 +16,7 @@ import { pluralize } from "../../../text/strings.js";
 import { PREDICTION_CAVEAT } from "../../../tools/predictions.js";
 import { code, enumerate, joinRich, MAX_NAMED, rich } from "../../rich-text.js";
 import { exportAlert, exportersIn } from "../../template/exports.js";
+import { lacksOnlyNamedParts, unreadText } from "../../template/unread.js";
 import type { PlanAlert, PlanSummary, RichText, ViewOptions } from "../../types.js";
 import { listedDrift } from "../outline/drift.js";
 import { impactKey, impactText, sharesImpact } from "../resource/impact.js";
@@ -47,7 +48,9 @@ export function earlyTotals(report: PlainPlan): string | undefined {
 export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanSummary {
   const changes = report.resources.filter(hasAction);
   const isComplete = isCompletePlan(report);
-  const caveat = PREDICTION_CAVEAT[report.format];
+  const namesGaps = lacksOnlyNamedParts(report);
+  const unread = unreadText(report);
+  const caveat = unread.length === 0 && PREDICTION_CAVEAT[report.format];
   const isFragment = isShownAsFragment(report, options);
   const totals = headlineTotals(report.resources);
   const others = otherChanges({ ...report, drift: listedDrift(report, report.stacks[0]?.tool) });
@@ -55,11 +58,11 @@ export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanS
 
   return {
     subject: subjectOf(report),
-    headline: headlineOf(totals, others, { isComplete, isFragment }),
+    headline: headlineOf(totals, others, { isComplete, isFragment, namesGaps }),
     totals,
     dataLoss: dataLossCounts(changes),
     alerts: [
-      ...(isComplete || isFragment ? [] : [incompleteAlert(report)]),
+      ...(isComplete || isFragment || namesGaps ? [] : [incompleteAlert(report)]),
       ...deploymentAlerts(report),
       ...riskAlerts(risks, isComplete, options, report.stacks),
       ...protectionFacts(report.stacks, report.resources).map(({ text }) =>
@@ -68,6 +71,7 @@ export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanS
       ...(caveat ? [planAlert("prediction", "note", [caveat])] : []),
     ],
     remarks: riskRemarks(risks, options),
+    ...(unread.length > 0 && { unread }),
     isFragment,
   };
 }

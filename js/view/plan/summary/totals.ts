@@ -1,6 +1,7 @@
 // Counts the actions of a plan or stack, and states them in one line.
 
 import { happensTo, hasAction, isDeclared, isPast, isRevision, isRoutine } from "../../../model/actions.js";
+import { listedDeclarations } from "../../../model/declarations.js";
 import { onlyFollowsLatest } from "../../../model/latest-values.js";
 import type { PlainPlan, Resource } from "../../../model/report.js";
 import { isEditedRead } from "../../../model/rows.js";
@@ -97,35 +98,43 @@ export function actionTotals(
   );
 }
 
+interface Completeness {
+  isComplete: boolean;
+  isFragment: boolean;
+  /** Whether the report names every part that was not read. */
+  namesGaps?: boolean;
+}
+
 /** An incomplete plan never gets the headline "No changes". A fragment has a note that qualifies its totals. */
 export function headlineOf(
   totals: readonly ActionTotal[],
   others: readonly string[],
-  { isComplete, isFragment }: { isComplete: boolean; isFragment: boolean },
+  { isComplete, isFragment, namesGaps }: Completeness,
 ): string {
   if (totals.length > 0)
     return totals.map(({ text }) => text).join(", ") + (isComplete || isFragment ? "" : " (incomplete)");
-  if (!isComplete) return "Incomplete, changes unknown";
-  return others.length === 0 ? "No changes" : ["No resource changes", ...others].join(", ");
+
+  const changes = others.length === 0 ? "changes" : ["resource changes", ...others].join(", ");
+  if (isComplete) return `No ${changes}`;
+  return namesGaps ? `No known ${changes} (incomplete)` : "Incomplete, changes unknown";
 }
 
 /** Counts what the totals leave out, such as "2 changed outputs". */
-export function otherChanges({
-  resources,
-  outputs,
-  drift,
-  stacks,
-  diagnostics,
-}: Pick<PlainPlan, "resources" | "outputs" | "drift" | "stacks" | "diagnostics">): string[] {
+export function otherChanges(
+  plan: Pick<PlainPlan, "resources" | "outputs" | "declarations" | "drift" | "stacks" | "diagnostics">,
+): string[] {
+  const { resources, outputs, drift, stacks, diagnostics } = plan;
   const providers = resources.filter((each) => each.isDefaultProvider && hasAction(each)).length;
   const protections = sumBy(stacks, ({ removedProtections = [] }) => removedProtections.length);
   const reads = resources.filter(isEditedRead).length;
   const changed = outputs.filter(hasAction).length;
+  const declarations = listedDeclarations(plan).length;
   const drifted = drift.filter(hasAction).length;
   return [
     protections > 0 && pluralize(protections, "changed protection"),
     providers > 0 && pluralize(providers, "changed default provider"),
     reads > 0 && `${pluralize(reads, "read")} with changed inputs`,
+    declarations > 0 && pluralize(declarations, "changed declaration"),
     changed > 0 && pluralize(changed, "changed output"),
     drifted > 0 && pluralize(drifted, "drifted resource"),
     diagnostics.some(({ code }) => code === "plan-actions") && "actions to invoke",

@@ -24,7 +24,7 @@ impl<'p> ActionIndex<'p> {
         let is_printed = |change: &&ResourceChange| match change.section {
             Section::Planned => true,
             Section::Drift => change.tool.prints_state_changes,
-            Section::Output => false,
+            Section::Output | Section::Declaration => false,
         };
         for change in changes.iter().filter(is_printed) {
             let Some(stated) = &change.stated else { continue };

@@ -1,13 +1,14 @@
-//! The parameters, mappings and conditions that `cdk diff` lists for one stack.
+//! The declarations that `cdk diff` lists for one stack.
 
 use super::values;
 use crate::diagnostics::listed;
-use crate::tools::cloudformation::declarations::DeclarationMasks;
+use crate::tools::cloudformation::declarations::ChangedDeclaration;
+use crate::tools::cloudformation::masks::DeclarationMasks;
 use crate::tools::cloudformation::parameters::is_no_echo;
-use crate::tools::cloudformation::transition::{Declaration, TemplateEdit, Transition, Transitions};
+use crate::tools::cloudformation::transition::{Declaration, TemplateEdit, Transitions};
 use crate::tools::cloudformation::value::Expr;
 use crate::tools::common::builder::PlanBuilder;
-use json_diff::diagnostic::{Code, Problem};
+use json_diff::diagnostic::Code;
 
 pub struct PrintedDeclaration {
     edit: TemplateEdit,
@@ -16,16 +17,39 @@ pub struct PrintedDeclaration {
 }
 
 impl PrintedDeclaration {
-    /// Reads `Parameter Path Name: OLD to NEW`. `None` for a transform, a loop or a damaged line.
+    /// Reads `Parameter Path Name: OLD to NEW`. `None` for a loop or a damaged line.
     pub fn parse(mark: char, entry: &str) -> Option<PrintedDeclaration> {
         let kind = match entry.split(' ').next()? {
             "Parameter" => Declaration::Parameter,
             "Mapping" => Declaration::Mapping,
             "Condition" => Declaration::Condition,
+            "Transform" => return PrintedDeclaration::transform(mark, entry),
             _ => return None,
         };
         let (name, sides) = values::named_sides(mark, entry)?;
         Some(PrintedDeclaration { edit: (kind, name.to_owned()), sides })
+    }
+
+    /// Reads `Unknown Rules: OLD to NEW`.
+    pub fn rules(mark: char, entry: &str) -> Vec<PrintedDeclaration> {
+        let Some((_, [old, new])) = values::named_sides(mark, entry) else { return Vec::new() };
+        let rule = |name: &String| PrintedDeclaration {
+            edit: (Declaration::Rule, name.clone()),
+            sides: [old.get(name).clone(), new.get(name).clone()],
+        };
+        new.keys_with(&old).map(rule).collect()
+    }
+
+    /// A single transform is printed without quotes.
+    fn transform(mark: char, entry: &str) -> Option<PrintedDeclaration> {
+        let (_, text) = entry.split_once(": ")?;
+        let value = |text: &str| values::whole(text.trim().to_owned());
+        let sides = match mark {
+            '+' => [Expr::Absent, value(text)],
+            '-' => [value(text), Expr::Absent],
+            _ => text.split_once(" to ").map(|(old, new)| [value(old), value(new)])?,
+        };
+        Some(PrintedDeclaration { edit: (Declaration::Transform, String::new()), sides })
     }
 
     pub fn name(&self) -> &str {
@@ -34,12 +58,21 @@ impl PrintedDeclaration {
 
     /// Whether it is a parameter or mapping that only one template has. Any resource that uses it then differs, and is listed.
     pub fn has_only_listed_users(&self) -> bool {
-        self.edit.0 != Declaration::Condition && self.sides.iter().any(Expr::is_absent)
+        matches!(self.edit.0, Declaration::Parameter | Declaration::Mapping)
+            && self.sides.iter().any(Expr::is_absent)
     }
 }
 
-/// Adds notes that name the added and removed declarations, and show the values of edited ones.
-pub fn emit(declarations: &[PrintedDeclaration], resources: &Transitions, builder: &mut PlanBuilder) {
+/// Masks the declarations, and adds their secrets to the plan.
+pub fn masked(
+    declarations: &[PrintedDeclaration],
+    resources: &Transitions,
+    builder: &mut PlanBuilder,
+) -> Vec<ChangedDeclaration> {
+    if declarations.is_empty() {
+        return Vec::new();
+    }
+
     let mut masks = DeclarationMasks::default();
     masks.has_unseen_uses = true;
     for declaration in declarations.iter().filter(|each| each.sides.iter().any(is_no_echo)) {
@@ -49,21 +82,30 @@ pub fn emit(declarations: &[PrintedDeclaration], resources: &Transitions, builde
         builder.secrets.push(span);
     }
 
-    let edited: Vec<_> = declarations.iter().filter(|each| !each.sides.iter().any(Expr::is_absent)).collect();
-    if !edited.is_empty() {
-        for side in resources.all.iter().flat_map(Transition::sides) {
+    for resource in &resources.all {
+        for side in resource.sides() {
             masks.add_uses(&side.r#type, &side.properties);
         }
-    }
-    for PrintedDeclaration { edit, sides } in edited {
-        let problem =
-            Problem::new(Code::PredictionCause, format!("{} `{}` changed", edit.0.noun(), edit.1), None);
-        builder.problems.push(Problem { notes: masks.describe(edit, sides.each_ref()), ..problem });
+        if let (Some(old), Some(new)) = (&resource.old, &resource.new) {
+            masks.add_replaced_uses([&old.properties, &new.properties]);
+        }
     }
 
+    let mask = |PrintedDeclaration { edit: (kind, name), sides }: &PrintedDeclaration| {
+        ChangedDeclaration::new(*kind, name.clone(), sides.clone(), &masks)
+    };
+    declarations.iter().map(mask).collect()
+}
+
+/// Adds notes that name the added and removed declarations, and show the values of edited ones.
+pub fn add_notes(declarations: &[ChangedDeclaration], builder: &mut PlanBuilder) {
+    let named =
+        declarations.iter().filter(|each| !matches!(each.kind, Declaration::Rule | Declaration::Transform));
+    builder.problems.extend(named.clone().filter(|each| each.is_edit()).map(ChangedDeclaration::diagnostic));
+
     for (verb, missing_side) in [("adds", 0), ("removes", 1)] {
-        let names = declarations.iter().filter(|each| each.sides[missing_side].is_absent());
-        let names = listed(names.map(PrintedDeclaration::name), ", ");
+        let names = named.clone().filter(|each| each.sides[missing_side].is_absent());
+        let names = listed(names.map(|each| each.name.as_str()), ", ");
         if !names.is_empty() {
             builder.report(
                 Code::PredictionCause,

@@ -13,6 +13,9 @@ const SECTIONS: [&str; 8] =
 /// Entries that can replace or delete a resource that the text does not list.
 const DECLARATIONS: [&str; 5] = ["Parameter ", "Mapping ", "Condition ", "Transform ", "Fn::ForEach::"];
 
+/// The CDK prints all rules as one entry. They affect no resource.
+pub const RULES: &str = "Unknown Rules: ";
+
 #[derive(Clone, Copy)]
 pub enum DiffLine<'t> {
     Stack(&'t str),
@@ -37,7 +40,7 @@ impl<'t> DiffLine<'t> {
     pub fn parse(line: &'t str) -> Option<Self> {
         let text = line.trim();
         if let Some((mark, entry)) = marked(line) {
-            if is_declaration(entry) {
+            if is_declaration(entry) || entry.starts_with(RULES) {
                 return Some(DiffLine::Declaration(mark, entry));
             }
             let output = entry.strip_prefix("Output ").map(|output| DiffLine::Output(mark, output));

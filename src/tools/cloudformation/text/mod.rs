@@ -12,7 +12,7 @@ mod tree;
 mod values;
 
 pub use line::{has_change, is_about_drift, line_prefix};
-pub use values::with_calls;
+pub use values::{is_function, with_calls};
 
 use super::facts::TypeBehavior;
 use super::profile::PROFILE;
@@ -232,6 +232,10 @@ impl<'t> DiffReader<'_, 't> {
     }
 
     fn declaration(&mut self, mark: char, entry: &str, span: Span) {
+        if entry.starts_with(line::RULES) {
+            return self.changed_stack(span).declarations.extend(PrintedDeclaration::rules(mark, entry));
+        }
+
         let declaration = PrintedDeclaration::parse(mark, entry);
         let has_only_listed_users =
             declaration.as_ref().is_some_and(PrintedDeclaration::has_only_listed_users);

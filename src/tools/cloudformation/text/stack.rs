@@ -80,7 +80,8 @@ impl<'t> PrintedStack<'t> {
             _ => Differ::STATIC.0(symbol),
         };
         let parameters = &StackParameters::default();
-        let emitter = StackEmitter { stack: self.index, differ: Differ(&changes), parameters };
+        let declarations = &declarations::masked(&self.declarations, &transitions, builder);
+        let emitter = StackEmitter { stack: self.index, differ: Differ(&changes), parameters, declarations };
 
         let first = builder.changes.len();
         emitter.resources(builder, &transitions, None);
@@ -91,7 +92,8 @@ impl<'t> PrintedStack<'t> {
         for (name, [old, new]) in &self.outputs {
             emitter.output(builder, name, [old, new]);
         }
-        declarations::emit(&self.declarations, &transitions, builder);
+        emitter.declarations(builder);
+        declarations::add_notes(declarations, builder);
 
         for resource in &transitions.all {
             gaps.record(resource, facts);

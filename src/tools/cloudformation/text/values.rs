@@ -3,7 +3,7 @@
 use crate::model::HIDDEN;
 use crate::syntax::cursor::Cursor;
 use crate::tools::cloudformation::functions;
-use crate::tools::cloudformation::value::Expr;
+use crate::tools::cloudformation::value::{Expr, Label};
 use json_diff::json::{self, Limits};
 
 /// The CDK appends this to a logical ID in the references to a replaced resource.
@@ -64,7 +64,7 @@ pub fn with_calls(value: &Expr) -> Expr {
         }
 
         let argument = with_calls(argument);
-        Some(apply(name, &argument).unwrap_or_else(|| Expr::labeled_call(name, argument, None)))
+        Some(apply(name, &argument).unwrap_or_else(|| Expr::labeled_call(name, argument, Label::None)))
     })
 }
 

@@ -1,0 +1,52 @@
+//! Builds rows from the short form of a template's values. Findings, verdicts and checks use the full values.
+
+use crate::plan::ReviewedPlan;
+use crate::plan::id::ChangeId;
+use crate::report::RowFacts;
+use crate::schema::DiffRow;
+
+impl ReviewedPlan {
+    /// Replaces the rows of each property that has a short form.
+    pub(super) fn shorten_rows(&self, id: ChangeId, rows: &mut Vec<DiffRow>) {
+        let Some(form) = &self.changes()[id].cloudformation.short_form else { return };
+        let Some(reviewed) = self.review_short_form(id) else { return };
+        let facts = RowFacts { is_computed: &|_| false, is_open: &|_| false, states: None };
+        let short_rows = reviewed.rows(&reviewed.assess_differences(), facts);
+
+        if form.properties.is_empty() {
+            replace_rows(rows, &short_rows, "");
+        }
+        for property in &form.properties {
+            replace_rows(rows, &short_rows, property);
+        }
+    }
+}
+
+/// Replaces the rows at and below a path. The short rows take over their findings.
+fn replace_rows(rows: &mut Vec<DiffRow>, short_rows: &[DiffRow], path: &str) {
+    let Some(start) = rows.iter().position(|row| covers(path, &row.path)) else { return };
+
+    let mut replacements = Vec::new();
+    for short in short_rows.iter().filter(|row| covers(path, &row.path)) {
+        let value = short.within.as_ref().unwrap_or(&short.path);
+        let mut findings = Vec::new();
+        for full in rows.iter().filter(|full| covers(value, &full.path) || covers(&full.path, value)) {
+            findings.extend_from_slice(&full.findings);
+        }
+        findings.dedup();
+        replacements.push(DiffRow { findings, ..short.clone() });
+    }
+    if replacements.is_empty() {
+        return;
+    }
+
+    let mut rest = rows.split_off(start);
+    rest.retain(|row| !covers(path, &row.path));
+    rows.append(&mut replacements);
+    rows.append(&mut rest);
+}
+
+fn covers(outer: &str, inner: &str) -> bool {
+    outer.is_empty()
+        || inner.strip_prefix(outer).is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
+}

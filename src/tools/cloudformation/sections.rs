@@ -1,0 +1,90 @@
+//! Lists the declarations that differ between two templates.
+
+use super::declarations::{ChangedDeclaration, Leaf, leaves};
+use super::edits::EditUsers;
+use super::masks::DeclarationMasks;
+use super::transition::{Declaration, Transition};
+use super::update::StackUpdate;
+use super::value::Expr;
+use super::{sam, transforms};
+use crate::schema::Action;
+use crate::syntax::cursor::Cursor;
+
+/// A declaration's kind, its name, and its old and new value as written.
+type Entry = (Declaration, String, [Expr; 2]);
+
+pub fn changed_declarations(
+    templates: [Cursor; 2],
+    update: &StackUpdate,
+    users: &EditUsers,
+) -> Vec<ChangedDeclaration> {
+    let mut entries = Vec::new();
+    if let Some(sides) = changed_section(templates, Declaration::Transform) {
+        entries.push((Declaration::Transform, String::new(), sides));
+    }
+    for kind in [Declaration::Parameter, Declaration::Condition, Declaration::Mapping, Declaration::Rule] {
+        entries.extend(changed_entries(templates, kind));
+    }
+    entries.extend(unshown_globals(templates, &update.resources.all));
+    if entries.is_empty() {
+        return Vec::new();
+    }
+
+    let mut masks = DeclarationMasks::of_templates(templates, &update.parameters.no_echo);
+    let may_hide_uses = templates.into_iter().any(transforms::may_hide_uses);
+    let mut declarations = Vec::new();
+    for (kind, name, sides) in entries {
+        masks.has_unseen_uses = may_hide_uses && !users.contains_key(&(kind, name.clone()));
+        declarations.push(ChangedDeclaration::new(kind, name, sides, &masks));
+    }
+    declarations
+}
+
+/// The added, edited and removed entries of one section.
+pub fn changed_entries(templates: [Cursor; 2], kind: Declaration) -> Vec<Entry> {
+    let Some([old, new]) = changed_section(templates, kind) else { return Vec::new() };
+    let changed = new.keys_with(&old).filter(|name| old.get(name) != new.get(name));
+    changed.map(|name| (kind, name.clone(), [old.get(name).clone(), new.get(name).clone()])).collect()
+}
+
+fn changed_section(templates: [Cursor; 2], kind: Declaration) -> Option<[Expr; 2]> {
+    let [old, new] = templates.map(|template| template.get(kind.section()));
+    (old.map(Cursor::json) != new.map(Cursor::json)).then(|| [old, new].map(Expr::as_written))
+}
+
+/// The edits of `Globals` that every resource overrides, or that apply only to what SAM generates.
+fn unshown_globals(templates: [Cursor; 2], resources: &[Transition]) -> Vec<Entry> {
+    let Some(globals) = changed_section(templates, Declaration::Global) else { return Vec::new() };
+    let written = templates.map(|template| Expr::as_written(template.get("Resources")));
+
+    let mut entries = Vec::new();
+    for leaf in leaves(globals.each_ref()) {
+        if leaf.differs() && !resources.iter().any(|resource| shows_global(resource, &written, &leaf)) {
+            entries.push((Declaration::Global, leaf.keys.join("."), leaf.sides.map(Expr::clone)));
+        }
+    }
+    entries
+}
+
+/// `written` has the old and the new `Resources`, with their inherited properties.
+fn shows_global(resource: &Transition, written: &[Expr; 2], global: &Leaf) -> bool {
+    let [section, path @ ..] = &global.keys[..] else { return false };
+    if sam::globals_section(&resource.latest().r#type) != Some(section) {
+        return false;
+    }
+
+    let is_listed = match resource.action {
+        Action::Create => global.sides[0].is_absent(),
+        Action::Delete => global.sides[1].is_absent() && resource.new.is_none(),
+        _ => path.first().is_some_and(|property| resource.changed.contains_key(*property)),
+    };
+    let [old, new] = written.each_ref().map(|side| side.get(&resource.id).get("Properties").at(path));
+    is_listed && old != new && includes(old, global.sides[0]) && includes(new, global.sides[1])
+}
+
+fn includes(merged: &Expr, global: &Expr) -> bool {
+    match (merged, global) {
+        (Expr::List(merged), Expr::List(global)) => merged.starts_with(global),
+        _ => global.is_absent() || merged == global,
+    }
+}
