@@ -155,7 +155,7 @@ describe("the editors", () => {
     await shown.compare(...PAIR);
     await expect
       .poll(() => shown.marks("old"))
-      .toEqual(['calm: "n": "6",', 'change: "size": 1,', 'ignored: "gone": [', "ignored: 1", "ignored: ]"]);
+      .toEqual(['calm: "n": "6",', 'change: "size": 1,', 'change: "gone": [', "change: 1", "change: ]"]);
     expect(await shown.marks("new")).toEqual(['change: "size": 2,', 'calm: "n": 6']);
     await shown.after(() => button("The service sets it").click());
     expect(await shown.marks("old", ".ignored")).toHaveLength(3);
@@ -279,7 +279,10 @@ describe("pasting a pair shows every differing key without a click", () => {
       "update",
       {
         location: "Possibly another name",
-        zones: "Type mismatch, order differs",
+        zones: "Order differs",
+        "zones[0]": "Type mismatch",
+        "zones[1]": "Type mismatch",
+        "zones[2]": "Type mismatch",
         https_only: "Likely type mismatch",
         tags: "Empty values differ",
         subnet_id: "Likely equivalent",

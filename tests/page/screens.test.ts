@@ -132,7 +132,7 @@ test("list elements are matched by key", async () => {
   ];
   await compare({ ingress: [web, ssh] }, { ingress: [{ ...ssh, port: 2222 }, web] });
   expect(await texts("tbody.row")).toEqual([
-    expect.stringMatching(/ssh.*port with cidr = "10.0.0.0\/8" 22 2222/),
+    expect.stringMatching(/ssh.*port 22 2222 Changed/),
     expect.stringMatching(/^ingress.*Order differs/),
   ]);
 });
