@@ -6,6 +6,7 @@ import type { ProviderFacts } from "../facts/lookup.js";
 import { tablesIn } from "../facts/reader.js";
 import { schemas } from "../generated/cloudformation-schemas.js";
 import type { PlanOptions } from "../model/options.js";
+import { cloudFormationRules } from "../tools/cloudformation/rules.js";
 import { UserError } from "./exit.js";
 import type { Request } from "./request.js";
 import type { CombinedRules } from "./rule-files.js";
@@ -35,7 +36,7 @@ function awsOptions(rules: CombinedRules["text"], type = ""): PlanOptions {
       .split("\n")
       .find((line) => line.startsWith(`${type}|`))
       ?.split("|") ?? [];
-  if (createOnly === undefined)
+  if (!Object.hasOwn(cloudFormationRules(schemas, [type]), type))
     throw new UserError(
       "--aws-rules requires --type with a known resource type, such as AWS::RDS::DBInstance.",
     );

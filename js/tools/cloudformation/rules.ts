@@ -3,6 +3,9 @@
 import { checkedOptionalStrings } from "../../bridge/arguments.js";
 import type { RuleSet } from "../../model/options.js";
 
+/** Each expands to several resources, so its own properties cannot rule out a replacement. */
+const COMPOSITE_TYPES = ["AWS::Serverless::Api", "AWS::Serverless::Application", "AWS::Serverless::HttpApi"];
+
 /**
  * Returns rules that mark the create-only properties of AWS resource types as `immutable`. Conditionally create-only properties are
  * included, so that a gate errs on the safe side.
@@ -21,7 +24,7 @@ export function cloudFormationRules(schemas: string, types?: readonly string[]):
   const rules: Record<string, Record<string, "immutable">> = {};
   for (const line of checkedSchemas(schemas).split("\n")) {
     const [type, createOnly, conditional] = line.split("|");
-    if (!type || wanted?.has(type) === false) continue;
+    if (!type || wanted?.has(type) === false || COMPOSITE_TYPES.includes(type)) continue;
     const paths = `${createOnly} ${conditional}`.split(" ").filter(Boolean);
     rules[type] = Object.fromEntries(
       paths.map((path) => [path.replaceAll("/*", "[*]").replaceAll("/", "."), "immutable"]),

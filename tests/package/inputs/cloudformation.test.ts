@@ -501,6 +501,10 @@ describe("input", () => {
     ]);
     expect(checkRules(cloudFormationRules(schemas))).toEqual([]);
   });
+
+  test.each(["Api", "HttpApi", "Application"])("no rules let a SAM %s pass a gate", (name) => {
+    expect(cloudFormationRules(schemas, [`AWS::Serverless::${name}`])).toEqual({});
+  });
 });
 
 describe("change sets", () => {
