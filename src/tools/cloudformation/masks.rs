@@ -36,7 +36,7 @@ pub struct DeclarationMasks {
     pub has_unseen_uses: bool,
     /// The credentials in the stack's properties, with a marker for each declaration that supplies a part of one.
     credentials: Vec<String>,
-    /// The marked texts that a `NoEcho` parameter replaces, or is compared with.
+    /// The marked texts that a `NoEcho` parameter replaces or is compared with, or that a stored secret replaces.
     beside_no_echo: Vec<String>,
 }
 
@@ -49,8 +49,8 @@ impl DeclarationMasks {
             masks.add_template(template);
         }
 
+        masks.add_replaced_uses(templates.each_ref());
         if !no_echo.is_empty() {
-            masks.add_replaced_uses(templates.each_ref());
             for template in &templates {
                 masks.add_comparisons(template);
             }
@@ -87,6 +87,9 @@ impl DeclarationMasks {
             }
 
             let [old, new] = leaf.sides.map(marked_lines);
+            self.add_moved_to_store(&old, &new);
+            self.add_moved_to_store(&new, &old);
+
             let is_secret = |line: &&String| self.uses_no_echo(line);
             if old.iter().filter(is_secret).eq(new.iter().filter(is_secret)) {
                 continue;
@@ -96,6 +99,15 @@ impl DeclarationMasks {
                     self.beside_no_echo.extend(lines.iter().filter(|line| !others.contains(line)).cloned());
                 }
             }
+        }
+    }
+
+    /// Records the lines in whose place the other side may read a stored secret.
+    fn add_moved_to_store(&mut self, lines: &[String], others: &[String]) {
+        let count = |side: &[String]| side.iter().filter(|line| reads_stored_secret(line)).count();
+        if count(others) > count(lines) {
+            let replaced = lines.iter().filter(|line| !reads_stored_secret(line) && !others.contains(line));
+            self.beside_no_echo.extend(replaced.cloned());
         }
     }
 
@@ -230,6 +242,10 @@ fn may_be_secret(declaration: Declaration, leaf: &Leaf, sides: [&Expr; 2]) -> bo
     let is_numeric = sides.iter().all(|side| side.is_absent() || side.get("Type").scalar() == Some("Number"));
     let has_string = leaf.sides.iter().any(|side| side.contains(&|inner| matches!(inner, Expr::Text(_))));
     has_string && !is_public && !is_numeric
+}
+
+fn reads_stored_secret(text: &str) -> bool {
+    text.contains("{{resolve:secretsmanager:") || text.contains("{{resolve:ssm-secure:")
 }
 
 fn credentials_of(value: &Expr, kind: NameKind) -> Vec<String> {

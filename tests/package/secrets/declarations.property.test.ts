@@ -93,3 +93,13 @@ test("no output has a secret of an added or removed declaration", () => {
     }
   }
 });
+
+test.each(["secretsmanager", "ssm-secure"])("a default that moves to %s stays hidden", (store) => {
+  const plan = reviewTemplates(
+    { Parameters: { Join: parameter({ Default: "zqplum" }) }, Resources: agent({ JOIN: { Ref: "Join" } }) },
+    { Resources: agent({ JOIN: `{{resolve:${store}:join}}` }) },
+    { schemas },
+  );
+  expect(plan.declarations).toHaveLength(1);
+  expect(JSON.stringify(plan)).not.toContain("zqplum");
+});
