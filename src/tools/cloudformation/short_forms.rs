@@ -49,8 +49,10 @@ impl Shortener<'_> {
 
     fn shorten_edit(&self, sides: [&Expr; 2]) -> [Expr; 2] {
         let has_same_lookups = lookups(sides[0]) == lookups(sides[1]);
+        // An element whose call stays the same would lose its row.
+        let may_shorten_edit = has_same_lookups && sides[0].items().is_empty();
         let is_printed = |mapping: &str| match self.changed_mapping(mapping) {
-            Some(changed) => changed.is_printed_in_full() && (has_same_lookups || !changed.is_edit()),
+            Some(changed) => changed.is_printed_in_full() && (may_shorten_edit || !changed.is_edit()),
             None => has_same_lookups,
         };
 

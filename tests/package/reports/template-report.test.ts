@@ -47,6 +47,16 @@ describe("unread parts", () => {
 describe("declarations", () => {
   const sized = (Default: number | string) => ({ Parameters: { Size: { Type: "Number", Default } } });
 
+  test("leave a changed lookup its row in a list that grows", () => {
+    const lookup = { "Fn::FindInMap": ["Groups", { Ref: "AWS::Region" }, "Id"] };
+    const host = (Id: string, SecurityGroupIds: unknown[]) => ({
+      Mappings: { Groups: { "us-east-1": { Id }, "eu-west-1": { Id: "sg-0" } } },
+      Resources: { Host: { Type: "AWS::EC2::Instance", Properties: { SecurityGroupIds } } },
+    });
+    const plan = predict(host("sg-1", [lookup, "sg-3"]), host("sg-2", [lookup, "sg-3", "sg-4"]));
+    expect(JSON.stringify(plan.resources[0]?.rows)).toContain("SecurityGroupIds[0]");
+  });
+
   test("of every section are rows", () => {
     const hasLegacy = { "Fn::Not": [{ "Fn::Equals": [{ Ref: "Legacy" }, "none"] }] };
     const plan = predict(
