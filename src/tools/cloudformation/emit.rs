@@ -2,7 +2,7 @@
 
 use super::declarations::ChangedDeclaration;
 use super::difference::{Differ, Symbol};
-use super::display::Formatter;
+use super::display::{Formatter, quote_respelled_numbers};
 use super::parameters::StackParameters;
 use super::profile::{CONDITIONAL, PROFILE, TYPE_CHANGE};
 use super::sdk_calls::makes_unknown_call;
@@ -241,8 +241,9 @@ impl StackEmitter<'_> {
 
     fn append(&self, builder: &mut PlanBuilder, [old, new]: [&Expr; 2]) -> SideSpans {
         let formatter = Formatter(self.parameters);
-        let [old, new] = [formatter.shown(old), formatter.planned(self.differ, old, new)]
-            .map(|side| (!side.is_absent()).then(|| builder.append(&side.to_json())));
+        let [mut old, mut new] = [formatter.shown(old), formatter.planned(self.differ, old, new)];
+        quote_respelled_numbers(&mut old, &mut new);
+        let [old, new] = [old, new].map(|side| (!side.is_absent()).then(|| builder.append(&side.to_json())));
         SideSpans { old, new, ..SideSpans::default() }
     }
 

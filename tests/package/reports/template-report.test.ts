@@ -57,6 +57,13 @@ describe("declarations", () => {
     expect(JSON.stringify(plan.resources[0]?.rows)).toContain("SecurityGroupIds[0]");
   });
 
+  test("show a version that gains a trailing zero", () => {
+    const versioned = (version: string) =>
+      `Mappings: {Engines: {eu: {Version: ${version}}}}\nResources: {Jobs: {Type: "AWS::SQS::Queue"}}`;
+    const { declarations } = reviewTemplates(versioned("1.1"), versioned("1.10"), { schemas });
+    expect(declarations?.[0]?.rows).toMatchObject([{ old: { text: '"1.1"' }, new: { text: '"1.10"' } }]);
+  });
+
   test("of every section are rows", () => {
     const hasLegacy = { "Fn::Not": [{ "Fn::Equals": [{ Ref: "Legacy" }, "none"] }] };
     const plan = predict(
