@@ -77,11 +77,15 @@ impl StackEmitter<'_> {
         }
     }
 
-    /// An added or removed output already has a row.
-    pub fn export_names(&self, builder: &mut PlanBuilder, [old, new]: &[Expr; 2]) {
+    /// The export name and the condition of each output. An added or removed output already has a row.
+    pub fn output_settings(&self, builder: &mut PlanBuilder, [old, new]: &[Expr; 2]) {
         for name in old.fields().keys().filter(|name| !new.get(name).is_absent()) {
             let sides = [old, new].map(|side| side.at(&[name, "Export", "Name"]));
             let change = self.declaration(builder, format!("Outputs.{name}.Export.Name"), sides);
+            builder.changes.extend(change);
+
+            let sides = [old, new].map(|side| side.get(name).get("ConditionName"));
+            let change = self.declaration(builder, format!("Outputs.{name}.Condition"), sides);
             builder.changes.extend(change);
         }
     }

@@ -265,7 +265,7 @@ impl<'p> StackPredictor<'p> {
             emitter.output(builder, name, [old, new].map(|side| side.get(name).get("Value")));
         }
         emitter.declarations(builder);
-        emitter.export_names(builder, &update.outputs);
+        emitter.output_settings(builder, &update.outputs);
         builder.problems.extend(open_parameters::note(update, differ));
     }
 

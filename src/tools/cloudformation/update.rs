@@ -266,7 +266,9 @@ fn outputs(template: Cursor, evaluator: &Evaluator) -> Expr {
         }
 
         let Expr::Map(mut fields) = evaluator.evaluate(node) else { return None };
-        fields.insert("Condition".to_owned(), condition);
+        if let Some(written) = fields.insert("Condition".to_owned(), condition) {
+            fields.insert("ConditionName".to_owned(), written);
+        }
         Some((name, Expr::Map(fields)))
     }))
 }

@@ -64,6 +64,14 @@ describe("declarations", () => {
     expect(declarations?.[0]?.rows).toMatchObject([{ old: { text: '"1.1"' }, new: { text: '"1.10"' } }]);
   });
 
+  test("include the condition of an output", () => {
+    const output = (settings: object) => ({
+      Conditions: { IsHome: { "Fn::Equals": [{ Ref: "AWS::Region" }, "eu-west-1"] } },
+      Outputs: { Url: { Value: "a", ...settings } },
+    });
+    expect(declared(edit(output, {}, { Condition: "IsHome" }))).toEqual(["Outputs.Url.Condition"]);
+  });
+
   test("of every section are rows", () => {
     const hasLegacy = { "Fn::Not": [{ "Fn::Equals": [{ Ref: "Legacy" }, "none"] }] };
     const plan = predict(
