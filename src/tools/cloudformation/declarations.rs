@@ -9,12 +9,11 @@
 //! ```
 
 use super::bookkeeping::is_cdk_declaration;
-use super::difference::Differ;
 use super::masks::{DeclarationMasks, Mask};
-use super::text::{is_function, with_calls};
+use super::text::with_calls;
 use super::transition::Declaration;
 use super::value::{Expr, Label};
-use crate::model::Truth;
+use super::written::{LeafPair, leaves};
 use crate::syntax::UNQUOTED;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::path::{Path, Step};
@@ -33,12 +32,6 @@ pub struct ChangedDeclaration {
     pub sides: [Expr; 2],
     /// One for each leaf.
     masks: Vec<Mask>,
-}
-
-/// A scalar, a list or a call, on both sides.
-pub struct Leaf<'v> {
-    pub keys: Vec<&'v str>,
-    pub sides: [&'v Expr; 2],
 }
 
 impl ChangedDeclaration {
@@ -92,7 +85,7 @@ impl ChangedDeclaration {
     pub fn diagnostic(&self) -> Problem {
         let mut changed = self.masked_leaves().filter(|(leaf, _)| leaf.differs());
         let mut notes: Vec<String> =
-            changed.by_ref().take(MAX_NOTES).map(|(leaf, mask)| leaf.note(mask)).collect();
+            changed.by_ref().take(MAX_NOTES).map(|(leaf, mask)| note(&leaf, mask)).collect();
 
         let rest = changed.count();
         if rest > 0 {
@@ -102,50 +95,22 @@ impl ChangedDeclaration {
         Problem { notes, ..Problem::new(Code::PredictionCause, message, None) }
     }
 
-    fn masked_leaves(&self) -> impl Iterator<Item = (Leaf<'_>, Mask)> {
+    fn masked_leaves(&self) -> impl Iterator<Item = (LeafPair<'_>, Mask)> {
         leaves(self.sides.each_ref()).into_iter().zip(self.masks.iter().copied())
     }
 }
 
-impl Leaf<'_> {
-    pub fn differs(&self) -> bool {
-        Differ::STATIC.differs(self.sides[0], self.sides[1]) != Truth::No
+fn note(leaf: &LeafPair, mask: Mask) -> String {
+    let path = if leaf.keys.is_empty() { "It".to_owned() } else { quoted(&leaf.keys.join(".")) };
+    let [old, new] = leaf.sides.map(|side| quoted(&side.to_json()));
+
+    match (mask, leaf.sides) {
+        (Mask::Credential, _) => format!("{path} changes (sensitive value)"),
+        (Mask::UnseenUse, _) => format!("{path} changes (not shown, because it may be a credential)"),
+        (Mask::None, [Expr::Absent, _]) => format!("{path} is set to {new}"),
+        (Mask::None, [_, Expr::Absent]) => format!("{path} was {old}, and is removed"),
+        (Mask::None, _) => format!("{path} changes from {old} to {new}"),
     }
-
-    fn note(&self, mask: Mask) -> String {
-        let path = if self.keys.is_empty() { "It".to_owned() } else { quoted(&self.keys.join(".")) };
-        let [old, new] = self.sides.map(|side| quoted(&side.to_json()));
-
-        match (mask, self.sides) {
-            (Mask::Credential, _) => format!("{path} changes (sensitive value)"),
-            (Mask::UnseenUse, _) => format!("{path} changes (not shown, because it may be a credential)"),
-            (Mask::None, [Expr::Absent, _]) => format!("{path} is set to {new}"),
-            (Mask::None, [_, Expr::Absent]) => format!("{path} was {old}, and is removed"),
-            (Mask::None, _) => format!("{path} changes from {old} to {new}"),
-        }
-    }
-}
-
-/// All leaves of two values as written, whether or not they differ.
-pub fn leaves(sides: [&Expr; 2]) -> Vec<Leaf<'_>> {
-    let mut found = Vec::new();
-    collect_leaves(sides, Vec::new(), &mut found);
-    found
-}
-
-fn collect_leaves<'v>(sides @ [old, new]: [&'v Expr; 2], keys: Vec<&'v str>, found: &mut Vec<Leaf<'v>>) {
-    let has_members = |side: &Expr| matches!(side, Expr::Map(_) | Expr::Absent) && !is_call(side);
-    if !has_members(old) || !has_members(new) {
-        return found.push(Leaf { keys, sides });
-    }
-
-    for key in old.keys_with(new) {
-        collect_leaves([old.get(key), new.get(key)], [&keys[..], &[key.as_str()]].concat(), found);
-    }
-}
-
-fn is_call(value: &Expr) -> bool {
-    value.fields().len() == 1 && value.fields().keys().all(|key| is_function(key))
 }
 
 fn redact(value: &mut Expr, keys: &[&str]) {

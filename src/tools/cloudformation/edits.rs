@@ -2,9 +2,9 @@
 
 use super::declarations::ChangedDeclaration;
 use super::parameters::StackParameters;
-use super::sections::changed_entries;
 use super::transition::{Declaration, Definition, TemplateEdit, Transitions};
 use super::value::Expr;
+use super::written::changed_entries;
 use crate::diagnostics::listed;
 use crate::model::Truth;
 use crate::schema::Action;

@@ -3,7 +3,7 @@
 use super::functions;
 use super::parameters::Bindings;
 use super::transition::{Declaration, TemplateEdit};
-use super::value::{Expr, Label, Lookup, MAX_DEPTH, NODE_SIZE};
+use super::value::{Expr, Label, MAX_DEPTH, MappingLookup, NODE_SIZE};
 use crate::providers::quirks::may_hold_json;
 use crate::syntax::UNQUOTED;
 use crate::syntax::cursor::Cursor;
@@ -245,7 +245,7 @@ impl<'t> Evaluator<'t> {
 
         let label = mapping.map_or(Label::None, |mapping| {
             let known_keys = [&keys[1], &keys[2]].map(|key| key.scalar().map(str::to_owned));
-            Label::Lookup(Box::new(Lookup { mapping: mapping.to_owned(), known_keys }))
+            Label::Lookup(Box::new(MappingLookup { mapping: mapping.to_owned(), known_keys }))
         });
         let found = functions::lookup(&self.mappings, keys, default, label);
         (found != Expr::Unknown).then(|| self.copy(&found))

@@ -2,11 +2,11 @@
 //!
 //! A key such as `Default` says nothing about a value. It is masked by the declaration's name, and by each property that uses it.
 
-use super::declarations::{Leaf, leaves};
 use super::facts::TypeBehavior;
 use super::text::with_calls;
 use super::transition::Declaration;
 use super::value::Expr;
+use super::written::{LeafPair, leaves};
 use crate::credentials::credentials_in;
 use crate::secret_names::{NameKind, is_value_of_secret};
 use crate::syntax::cursor::Cursor;
@@ -232,7 +232,7 @@ impl DeclarationMasks {
 
 /// Whether a leaf has a string that only its uses could reveal as a credential. A parameter of type `Number` may
 /// write its default as a string.
-fn may_be_secret(declaration: Declaration, leaf: &Leaf, sides: [&Expr; 2]) -> bool {
+fn may_be_secret(declaration: Declaration, leaf: &LeafPair, sides: [&Expr; 2]) -> bool {
     // The other values have names, which say what they hold.
     if !matches!(declaration, Declaration::Parameter | Declaration::Condition | Declaration::Rule) {
         return false;

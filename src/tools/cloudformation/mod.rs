@@ -52,6 +52,7 @@ mod transition;
 mod update;
 mod value;
 mod warnings;
+mod written;
 
 /// Indexes into `[old, new]` pairs.
 const OLD: usize = 0;

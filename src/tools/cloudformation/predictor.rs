@@ -11,6 +11,7 @@ use super::parameters::{StackArguments, StackParameters, redeclared};
 use super::predict::{StackScope, dependency_order, predict};
 use super::producers::{Location, Producer};
 use super::profile::PROFILE;
+use super::sam;
 use super::schemas::SchemaTable;
 use super::sections::changed_declarations;
 use super::ssm;
@@ -132,7 +133,8 @@ impl<'p> StackPredictor<'p> {
 
         let reread = Template::disambiguate(templates, self.builder.limits);
         let written = [OLD, NEW].map(|side| reread[side].as_ref().unwrap_or(&templates[side]));
-        let merged = written.map(|template| template.with_globals(self.builder.limits));
+        let merged = written
+            .map(|template| Template::from_json(sam::with_globals(template.root())?, self.builder.limits));
         let roots = [OLD, NEW].map(|side| merged[side].as_ref().unwrap_or(written[side]).root());
         let parameters = StackParameters::new(roots, arguments);
         let mut update = StackUpdate::new(

@@ -1,17 +1,15 @@
 //! Lists the declarations that differ between two templates.
 
-use super::declarations::{ChangedDeclaration, Leaf, leaves};
+use super::declarations::ChangedDeclaration;
 use super::edits::EditUsers;
 use super::masks::DeclarationMasks;
 use super::transition::{Declaration, Transition};
 use super::update::StackUpdate;
 use super::value::Expr;
+use super::written::{LeafPair, SectionEntry, changed_entries, changed_section, leaves};
 use super::{sam, transforms};
 use crate::schema::Action;
 use crate::syntax::cursor::Cursor;
-
-/// A declaration's kind, its name, and its old and new value as written.
-type Entry = (Declaration, String, [Expr; 2]);
 
 pub fn changed_declarations(
     templates: [Cursor; 2],
@@ -40,20 +38,8 @@ pub fn changed_declarations(
     declarations
 }
 
-/// The added, edited and removed entries of one section.
-pub fn changed_entries(templates: [Cursor; 2], kind: Declaration) -> Vec<Entry> {
-    let Some([old, new]) = changed_section(templates, kind) else { return Vec::new() };
-    let changed = new.keys_with(&old).filter(|name| old.get(name) != new.get(name));
-    changed.map(|name| (kind, name.clone(), [old.get(name).clone(), new.get(name).clone()])).collect()
-}
-
-fn changed_section(templates: [Cursor; 2], kind: Declaration) -> Option<[Expr; 2]> {
-    let [old, new] = templates.map(|template| template.get(kind.section()));
-    (old.map(Cursor::json) != new.map(Cursor::json)).then(|| [old, new].map(Expr::as_written))
-}
-
 /// The edits of `Globals` that every resource overrides, or that apply only to what SAM generates.
-fn unshown_globals(templates: [Cursor; 2], resources: &[Transition]) -> Vec<Entry> {
+fn unshown_globals(templates: [Cursor; 2], resources: &[Transition]) -> Vec<SectionEntry> {
     let Some(globals) = changed_section(templates, Declaration::Global) else { return Vec::new() };
     let written = templates.map(|template| Expr::as_written(template.get("Resources")));
 
@@ -67,7 +53,7 @@ fn unshown_globals(templates: [Cursor; 2], resources: &[Transition]) -> Vec<Entr
 }
 
 /// `written` has the old and the new `Resources`, with their inherited properties.
-fn shows_global(resource: &Transition, written: &[Expr; 2], global: &Leaf) -> bool {
+fn shows_global(resource: &Transition, written: &[Expr; 2], global: &LeafPair) -> bool {
     let [section, path @ ..] = &global.keys[..] else { return false };
     if sam::globals_section(&resource.latest().r#type) != Some(section) {
         return false;

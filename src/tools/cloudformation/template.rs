@@ -1,7 +1,6 @@
 //! Parses a template and validates its structure.
 
 use super::booleans::EqualBooleans;
-use super::sam;
 use crate::syntax;
 use crate::syntax::cursor::Cursor;
 use json_diff::diagnostic::{Code, Problem};
@@ -58,10 +57,9 @@ impl Template {
         documents.map(|side| side.map(|document| Template::new(document, false)))
     }
 
-    /// See [`sam::with_globals`].
-    pub fn with_globals(&self, limits: Limits) -> Option<Template> {
-        let merged = sam::with_globals(self.root())?;
-        Some(Template::new(json::read(merged.into(), limits).ok()?, false))
+    /// Reads a rewritten copy of a template that is valid already.
+    pub fn from_json(text: String, limits: Limits) -> Option<Template> {
+        Some(Template::new(json::read(text.into(), limits).ok()?, false))
     }
 
     /// `get-template` replaces every other character, so only such a template can have lost some.

@@ -42,11 +42,11 @@ pub enum Expr {
 pub enum Label {
     None,
     Condition(String),
-    Lookup(Box<Lookup>),
+    Lookup(Box<MappingLookup>),
 }
 
 #[derive(Clone, PartialEq, Eq)]
-pub struct Lookup {
+pub struct MappingLookup {
     pub mapping: String,
     /// `None` for a key that is still an argument of the call.
     pub known_keys: [Option<String>; 2],
