@@ -29,7 +29,7 @@ use crate::syntax::cursor::Cursor;
 use crate::syntax::embedded::read_container;
 use crate::syntax::yaml::{to_lossless_json, to_spelled_json};
 use json_diff::diagnostic::Problem;
-use json_diff::diff::{DiffSite, HIDDEN, NodePair, PairedElement};
+use json_diff::diff::{DiffSite, HIDDEN, NodePair, PairedElement, repeated_keys};
 use json_diff::json::{self, Document, Limits};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -195,12 +195,14 @@ fn json_document(json: &str) -> Option<Document> {
     read_container(if json.starts_with('"') { content(json)? } else { json.to_owned() })
 }
 
+/// `None` if a key is repeated, since only its last value would be compared.
 fn yaml_documents(
     [old, new]: [&str; 2],
     convert: fn(&str) -> Result<String, Problem>,
 ) -> Option<[Document; 2]> {
     let read = |json| read_container(convert(&content(json)?).ok()?);
-    Some([read(old)?, read(new)?])
+    let documents = [read(old)?, read(new)?];
+    documents.iter().all(|document| repeated_keys(document).is_empty()).then_some(documents)
 }
 
 /// An object, or the only object of a list.

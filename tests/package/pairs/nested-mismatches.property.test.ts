@@ -182,3 +182,10 @@ test("a mismatch in a policy is cleared in JSON, but not in YAML", () => {
   expect(answersIn((Statement) => json({ Statement }))).toEqual(["probably-not"]);
   expect(answersIn((statements) => `Statement: ${json(statements)}\n`)).toEqual(["unknown"]);
 });
+
+test("YAML with a repeated key stays closed", () => {
+  const sides: [string, string] = ["limit: 5\nallow: a\nallow: b\n", 'limit: "5"\nallow: all\nallow: b\n'];
+
+  expect(changesIn(compared(sides).rows)).toEqual(["host"]);
+  expect(changesIn(planned(sides).resources[0]?.rows)).toEqual(["host"]);
+});
