@@ -213,9 +213,22 @@ fn sole_block(value: Cursor) -> Option<Cursor> {
     }
 }
 
-/// All text that may be a YAML comment.
+/// All text that may be a YAML comment, each followed by the key on its line or the next. Its place can
+/// matter, as for `#cloud-config`.
 fn comments(yaml: &str) -> Vec<&str> {
-    yaml.lines().filter_map(|line| Some(line.split_once('#')?.1)).collect()
+    let mut found = Vec::new();
+    let mut needs_key = false;
+    for line in yaml.lines() {
+        let (code, comment) = line.split_once('#').unzip();
+        found.extend(comment);
+        needs_key |= comment.is_some();
+
+        if needs_key && let Some((key, _)) = code.unwrap_or(line).split_once(':') {
+            found.push(key);
+            needs_key = false;
+        }
+    }
+    found
 }
 
 /// The JSON for a YAML number such as `0644` has a marker, and is not for display.

@@ -124,6 +124,8 @@ describe.each(Object.entries(SETTINGS))("in %s", (name, [write, path]) => {
 
 test.each([
   ["a comment", "mode: a # why", "mode: a"],
+  ["the key of a comment", "a: b # pinned\nc: d", "a: b\nc: d # pinned"],
+  ["the line of a comment", "# pinned\na: b\nc: d", "a: b\n# pinned\nc: d"],
   ["quotes", 'country: "NO"', "country: NO"],
   ["a quoted key", '"on": a', "on: a"],
   ["a trailing zero", "tag: 1.10", "tag: 1.1"],
