@@ -198,6 +198,11 @@ impl<'r> Mismatches<'r> {
         if !has_only_mismatches || old.is_container() || new.is_container() {
             return None;
         }
+
+        // Key order and indentation have no row, but would still differ after the listed conversions.
+        if unquoted(old) != unquoted(new) {
+            return None;
+        }
         Some(Replacement {
             path: path.clone(),
             range: new.range(),
@@ -205,6 +210,13 @@ impl<'r> Mismatches<'r> {
             rows: rows.to_vec(),
         })
     }
+}
+
+/// The text of a string, without any quotes in it.
+fn unquoted(string: Cursor) -> Option<Vec<u8>> {
+    let mut text = string.text()?.into_bytes();
+    text.retain(|byte| !matches!(byte, b'"' | b'\''));
+    Some(text)
 }
 
 /// Outside a string, a lossless mismatch is cleared unless its type is known to matter.

@@ -191,3 +191,9 @@ test("YAML with a repeated key stays closed", () => {
   expect(changesIn(compared(sides).rows)).toEqual(["host"]);
   expect(changesIn(planned(sides).resources[0]?.rows)).toEqual(["host"]);
 });
+
+test("YAML in another layout is restored, since a conversion would leave the replacement", () => {
+  const { conclusion } = compared(["limit: 5\nmode: a\n", 'mode: a\nlimit: "5"\n'], { host: ["immutable"] });
+
+  expect(conclusion.fix?.edits.map(({ kind, inner }) => [kind, inner])).toEqual([["restore", undefined]]);
+});
