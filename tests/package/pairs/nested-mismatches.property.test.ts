@@ -197,3 +197,14 @@ test("YAML in another layout is restored, since a conversion would leave the rep
 
   expect(conclusion.fix?.edits.map(({ kind, inner }) => [kind, inner])).toEqual([["restore", undefined]]);
 });
+
+test.each([
+  ["demo_thing.main", "8080", true],
+  ["demo_thing.main", "1.10", false],
+  ["helm_release.main", "8080", false],
+])("a review of %s advises against quoting %s: %s", (address, number, isAdvised) => {
+  const values = (value: string) => json({ values: [`value: ${value}\n`] });
+  const { resources } = review(planOf([updated(address, values(number), values(json(number)))]));
+
+  expect(resources[0]?.fixes.some(({ notable }) => notable)).toBe(isAdvised);
+});
