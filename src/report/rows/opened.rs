@@ -29,8 +29,9 @@ use crate::syntax::cursor::Cursor;
 use crate::syntax::embedded::read_container;
 use crate::syntax::yaml::{to_lossless_json, to_spelled_json};
 use json_diff::diagnostic::Problem;
-use json_diff::diff::{DiffSite, HIDDEN, NodePair, PairedElement, repeated_keys};
+use json_diff::diff::{DiffSite, HIDDEN, NodePair, PairedElement, PathId, repeated_keys};
 use json_diff::json::{self, Document, Limits};
+use std::collections::BTreeSet;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Opening {
@@ -108,9 +109,8 @@ impl RowBuilder<'_> {
 
     /// Whether a rule has opened the value already, so that its difference stands only for the order.
     fn has_inner_differences(&self, site: DiffSite) -> bool {
-        let is_inside = |path| path != site.path && ancestry(self.compared, path).contains(&site.path);
         self.compared.equalities_of(site.path).iter().any(Term::is_of_containers)
-            && self.compared.all.iter().any(|each| is_inside(each.site.path))
+            && self.enclosing.get_or_init(|| enclosing_paths(self.compared)).contains(&site.path)
     }
 
     /// Compares the contents of a row's values, if that may give rows.
@@ -171,6 +171,14 @@ impl RowBuilder<'_> {
         let is_exact = opening == Opening::BlockAndList || outer.new.as_ref()?.masked.is_none();
         Some(is_exact || count_rows(json_documents(exact)?, Embedded::Json) <= rows.len())
     }
+}
+
+fn enclosing_paths(compared: &Differences) -> BTreeSet<PathId> {
+    let mut paths = BTreeSet::new();
+    for each in &compared.all {
+        paths.extend(ancestry(compared, each.site.path).into_iter().filter(|path| *path != each.site.path));
+    }
+    paths
 }
 
 /// `None` if the value is masked whole.
