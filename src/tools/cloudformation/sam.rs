@@ -70,9 +70,9 @@ fn merged_resource(resource: Cursor, globals: Cursor, section: &str) -> String {
     format!("{{{}}}", members.join(","))
 }
 
-type Members<'m, 't> = &'m mut dyn Iterator<Item = (String, Cursor<'t>)>;
+type JsonMembers<'m, 't> = &'m mut dyn Iterator<Item = (String, Cursor<'t>)>;
 
-fn merged_map(global: Members, own: Members, path: &str) -> String {
+fn merged_map(global: JsonMembers, own: JsonMembers, path: &str) -> String {
     let mut inherited = IndexMap::new();
     inherited.extend(global);
 
