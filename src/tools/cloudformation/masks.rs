@@ -240,7 +240,8 @@ fn may_be_secret(declaration: Declaration, leaf: &LeafPair, sides: [&Expr; 2]) -
 
     let is_public = matches!(leaf.keys[..], [key] if PUBLIC_KEYS.contains(&key) || key == "Description");
     let is_numeric = sides.iter().all(|side| side.is_absent() || side.get("Type").scalar() == Some("Number"));
-    let has_string = leaf.sides.iter().any(|side| side.contains(&|inner| matches!(inner, Expr::Text(_))));
+    let is_string = |value: &Expr| matches!(value, Expr::Text(text) if !text.is_empty());
+    let has_string = leaf.sides.iter().any(|side| side.contains(&is_string));
     has_string && !is_public && !is_numeric
 }
 

@@ -64,6 +64,15 @@ describe("declarations", () => {
     expect(declarations?.[0]?.rows).toMatchObject([{ old: { text: '"1.1"' }, new: { text: '"1.10"' } }]);
   });
 
+  test("show an empty default, although a transform may use it", () => {
+    const extended = (Parameters: object) => ({ Transform: "AWS::LanguageExtensions", Parameters });
+    const { declarations } = edit(extended, {}, { Regions: { Type: "String", Default: "" } });
+    expect(JSON.parse(declarations?.[0]?.rows?.[0]?.new?.text ?? "{}")).toEqual({
+      Type: "String",
+      Default: "",
+    });
+  });
+
   test("include the condition of an output", () => {
     const output = (settings: object) => ({
       Conditions: { IsHome: { "Fn::Equals": [{ Ref: "AWS::Region" }, "eu-west-1"] } },
