@@ -2,6 +2,7 @@
 
 import type { Diagnostic } from "../../generated/types.js";
 import type { PlainPlan } from "../../model/report.js";
+import { isPredicted } from "../../tools/predictions.js";
 import { code, enumerate, joinRich, nonEmpty, rich } from "../rich-text.js";
 import type { RichText } from "../types.js";
 
@@ -13,7 +14,7 @@ export const namesUnreadParts = (diagnostic: Diagnostic): boolean =>
 
 /** Whether a prediction is incomplete, and `unreadText` names all that it lacks. */
 export function lacksOnlyNamedParts({ format, diagnostics }: PlainPlan): boolean {
-  if (format !== "cloudformation-templates") return false;
+  if (!isPredicted(format)) return false;
 
   const errors = diagnostics.filter(({ severity }) => severity === "error");
   return errors.length > 0 && errors.every(namesUnreadParts);

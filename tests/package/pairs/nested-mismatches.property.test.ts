@@ -206,5 +206,8 @@ test.each([
   const values = (value: string) => json({ values: [`value: ${value}\n`] });
   const { resources } = review(planOf([updated(address, values(number), values(json(number)))]));
 
-  expect(resources[0]?.fixes.some(({ notable }) => notable)).toBe(isAdvised);
+  // A fix with its own text for reviews is notable only in a question.
+  expect(resources[0]?.fixes.some(({ notable, reviewText }) => notable && reviewText === undefined)).toBe(
+    isAdvised,
+  );
 });

@@ -2,11 +2,11 @@
 
 import type { Diagnostic } from "../../../generated/types.js";
 import { hasAction, isPast, isRoutine } from "../../../model/actions.js";
-import { repeatsDeclarations } from "../../../model/declarations.js";
 import { lacksValues } from "../../../model/labels.js";
 import type { PlainPlan, Resource } from "../../../model/report.js";
 import { isValuelessReplacement, rowsOf } from "../../../model/rows.js";
 import { WITH_KEY_LISTS, WITHOUT_VALUES } from "../../../tools/index.js";
+import { isPredicted } from "../../../tools/predictions.js";
 import { namesUnreadParts } from "../../template/unread.js";
 import type { ViewOptions } from "../../types.js";
 
@@ -35,6 +35,14 @@ const INPUT_NOTES: readonly Diagnostic["code"][] = [
   "plan-repaired",
   "plan-around",
 ];
+
+/** Whether a note says what the rows of declarations show. An older saved report has only the note. */
+function repeatsDeclarations({ code, notes }: Diagnostic, { format, declarations }: PlainPlan): boolean {
+  if (declarations === undefined || code !== "prediction-cause") return false;
+
+  // Two templates have other causes too, such as a supplied value, but those list no edits.
+  return !isPredicted(format) || notes.length > 0;
+}
 
 /** Returns the diagnostics to display. Those of the report keep their severity. */
 export function shownDiagnostics(report: PlainPlan, options: ViewOptions = {}): Diagnostic[] {

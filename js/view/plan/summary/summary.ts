@@ -13,7 +13,7 @@ import type { PlainPlan, Resource } from "../../../model/report.js";
 import { groupBy, groupRunsBy, sumBy } from "../../../text/collections.js";
 import { typeNames } from "../../../text/names.js";
 import { pluralize } from "../../../text/strings.js";
-import { PREDICTION_CAVEAT } from "../../../tools/predictions.js";
+import { isPredicted, PREDICTION_CAVEAT } from "../../../tools/predictions.js";
 import { code, enumerate, joinRich, MAX_NAMED, rich } from "../../rich-text.js";
 import { exportAlert, exportersIn } from "../../template/exports.js";
 import { lacksOnlyNamedParts, unreadText } from "../../template/unread.js";
@@ -77,7 +77,7 @@ export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanS
 }
 
 function subjectOf({ format, resources }: PlainPlan): PlanSummary["subject"] {
-  if (PREDICTION_CAVEAT[format]) return "Prediction";
+  if (isPredicted(format)) return "Prediction";
   return arePast(resources) ? "Changes" : "Plan";
 }
 
@@ -103,7 +103,7 @@ function incompleteAlert(report: PlainPlan): PlanAlert {
     : "The plan";
   const warning = "It may omit changes, including destructive ones.";
 
-  if (report.format in PREDICTION_CAVEAT)
+  if (isPredicted(report.format))
     return planAlert("failed", "danger", rich`The prediction is incomplete. ${warning}`);
   if (diagnostics.some(({ code }) => code === "plan-incomplete"))
     return planAlert("failed", "danger", rich`${plan} failed or is truncated. ${warning}`);
