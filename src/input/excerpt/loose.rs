@@ -18,7 +18,7 @@ use crate::syntax::literal::tokens;
 use crate::syntax::{self, is_yaml};
 use crate::tools::common::edit::{TextEdit, lines};
 use json_diff::diagnostic::Code;
-use json_diff::json::{Document, Limits, NodeKind, ParseFailure, Source};
+use json_diff::json::{self, Document, Limits, NodeKind, ParseFailure, Source};
 use std::ops::Range;
 
 const WITHOUT_BRACES: &str = "read as members of an object, which may have others";
@@ -225,6 +225,10 @@ fn missing_commas(text: &str) -> Vec<TextEdit> {
 /// Turns each indented line of `...` into a member or an element, like the line before it at that indentation.
 /// Dots that are indented below a scalar become its sibling.
 fn yaml_ellipses(text: &str) -> Vec<TextEdit> {
+    if !json::contains(text, "...") && !json::contains(text, "…") {
+        return Vec::new();
+    }
+
     let mut edits = Vec::new();
     let mut block_scalar_indent = None;
     let mut scalar_indent = None;

@@ -8,6 +8,7 @@ use crate::model::{Plan, ToolProfile};
 use crate::schema::{Confidence, DetectedFormat, Format};
 use crate::syntax::cursor::Cursor;
 use json_diff::diagnostic::{Code, Problem, Span};
+use json_diff::json;
 
 pub type ShapeTest = fn(Cursor) -> bool;
 
@@ -78,7 +79,7 @@ pub enum DocumentUnit {
 }
 
 pub fn has_line_starting(text: &str, prefix: &str) -> bool {
-    text.lines().any(|line| line.trim_start().starts_with(prefix))
+    json::contains(text, prefix) && text.lines().any(|line| line.trim_start().starts_with(prefix))
 }
 
 /// Describes recognized but unsupported input, and how to get a supported format.

@@ -73,6 +73,10 @@ impl<'t> Landmark<'t> {
         {
             return Some(landmark);
         }
+
+        if !may_name_resource(line) {
+            return None;
+        }
         ResourceLine::parse(line)
             .map(Landmark::Resource)
             .or_else(|| ResourceHeader::parse(line).map(Landmark::Header))
@@ -100,6 +104,11 @@ impl<'t> Landmark<'t> {
             _ => true,
         }
     }
+}
+
+/// A line about a resource has a dot, a placeholder, a quoted label or a note. Most lines of YAML have none.
+fn may_name_resource(line: &str) -> bool {
+    line.bytes().any(|byte| matches!(byte, b'.' | b'<' | b'*' | b'"' | b'\'' | b')') || !byte.is_ascii())
 }
 
 fn is_refresh(line: &str) -> bool {
@@ -214,8 +223,9 @@ fn is_conclusive(text: &str) -> bool {
 fn text_before_output(line: &str) -> Option<&str> {
     const MAX_LENGTH: usize = 200;
     let searched = line.bytes().take(MAX_LENGTH).take_while(|byte| *byte != b'"');
+    let may_start = |byte: u8| matches!(byte, b'T' | b'O' | b'N' | b'A' | b'#' | b'~' | b'-' | b'+');
 
-    for (start, _) in searched.enumerate().filter(|(_, byte)| b"TONA#~-+".contains(byte)) {
+    for (start, _) in searched.enumerate().filter(|(_, byte)| may_start(*byte)) {
         let (prefix, rest) = line.split_at(start);
         if !prefix.ends_with([' ', '>', '.', '\t']) {
             continue;
