@@ -26,6 +26,7 @@ const SEEDS = {
     return [
       ...pairs.map((pair) => `${pair.old}\0${pair.new}`),
       readFileSync(join(folder, "change-set.json")),
+      ...cliInputs("template-edits"),
     ];
   },
   parser: () => cases("cases").flatMap((each) => [textOf(each, "old"), textOf(each, "new")]),
@@ -65,7 +66,8 @@ const SEEDS = {
     ];
   },
   "pulumi-text": () => [...recordings("pulumi-text"), ...cliInputs("pulumi-runs")],
-  excerpts: () => [...cliInputs("excerpts"), ...cliInputs("line-diffs"), ...cliInputs("manifest-streams")],
+  excerpts: () =>
+    ["excerpts", "line-diffs", "manifest-streams", "chart-upgrades", "nested-mismatches"].flatMap(cliInputs),
   "cdk-diff": () => recordings("cdk-diff"),
   plans: () => cases("plans").map((each) => each.text ?? JSON.stringify(each.plan)),
 };
