@@ -168,10 +168,9 @@ impl Restoration<'_> {
 
         let path = document.to_string();
         let mut rows = changed.plan.rows(changed.index);
+        rows.retain(|row| row.forces_replace || !changed.is_replaced());
         let has_outer_row = rows.iter().any(|row| row.path == path);
-        rows.retain(|row| {
-            (row.forces_replace || !changed.is_replaced()) && row.within.as_ref() == Some(&path)
-        });
+        rows.retain(|row| row.within.as_ref() == Some(&path));
         if has_outer_row || rows.len() > MAX_FORCING_VALUES {
             return None;
         }

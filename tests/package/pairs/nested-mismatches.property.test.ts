@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { compare, type DiffRow, review, toMarkdown, toText } from "whyreplace";
-import { planOf, updated } from "../../support/plans.js";
+import { planOf, replaced, updated } from "../../support/plans.js";
 
 type Block = Record<string, string | number | boolean>;
 type Rules = Record<string, string[]>;
@@ -210,4 +210,13 @@ test.each([
   expect(resources[0]?.fixes.some(({ notable, reviewText }) => notable && reviewText === undefined)).toBe(
     isAdvised,
   );
+});
+
+test("an undo names the edit in a string, although its elements also move", () => {
+  const schema = (...columns: string[][]) => json(json(columns.map(([name, type]) => ({ name, type }))));
+  const old = schema(["id", "STRING"], ["day", "DATE"], ["amount", "FLOAT"]);
+  const now = schema(["day", "DATE"], ["id", "STRING"], ["amount", "NUMERIC"]);
+  const { resources } = review(planOf([replaced("demo_table.main", "schema", old, now)]));
+
+  expect(resources[0]?.fixes[0]?.text).toContain('schema[name="amount"].type = "FLOAT"');
 });
