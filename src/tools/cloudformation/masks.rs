@@ -96,7 +96,7 @@ impl DeclarationMasks {
             }
             for (lines, others) in [(&old, &new), (&new, &old)] {
                 if others.iter().any(|line| self.uses_no_echo(line)) {
-                    self.beside_no_echo.extend(lines.iter().filter(|line| !others.contains(line)).cloned());
+                    self.beside_no_echo.extend(lines_missing_from(others, lines));
                 }
             }
         }
@@ -106,8 +106,8 @@ impl DeclarationMasks {
     fn add_moved_to_store(&mut self, lines: &[String], others: &[String]) {
         let count = |side: &[String]| side.iter().filter(|line| reads_stored_secret(line)).count();
         if count(others) > count(lines) {
-            let replaced = lines.iter().filter(|line| !reads_stored_secret(line) && !others.contains(line));
-            self.beside_no_echo.extend(replaced.cloned());
+            let replaced = lines_missing_from(others, lines);
+            self.beside_no_echo.extend(replaced.into_iter().filter(|line| !reads_stored_secret(line)));
         }
     }
 
@@ -243,6 +243,12 @@ fn may_be_secret(declaration: Declaration, leaf: &LeafPair, sides: [&Expr; 2]) -
     let is_string = |value: &Expr| matches!(value, Expr::Text(text) if !text.is_empty());
     let has_string = leaf.sides.iter().any(|side| side.contains(&is_string));
     has_string && !is_public && !is_numeric
+}
+
+fn lines_missing_from(others: &[String], lines: &[String]) -> Vec<String> {
+    let mut known = BTreeSet::new();
+    known.extend(others.iter().map(String::as_str));
+    lines.iter().filter(|line| !known.contains(line.as_str())).cloned().collect()
 }
 
 fn reads_stored_secret(text: &str) -> bool {
