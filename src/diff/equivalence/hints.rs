@@ -53,7 +53,10 @@ pub fn respelled_number([old, new]: &[NormalValue; 2]) -> Option<&'static str> {
         texts.order();
         Some(texts)
     };
-    (numbers(old)? != numbers(new)?)
+
+    // A number that only one side has is a type mismatch or an edit.
+    let (old, new) = (numbers(old)?, numbers(new)?);
+    (old.len() == new.len() && old != new)
         .then_some("Number notation differs. Equivalent only if nothing compares it as text.")
 }
 

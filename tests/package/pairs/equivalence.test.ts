@@ -116,6 +116,11 @@ test("different number notation in an embedded document is undecided", () => {
   ]);
 });
 
+test("a type mismatch in an embedded document is not a matter of number notation", () => {
+  const [finding] = compare({ pattern: '{"a":"300"}' }, { pattern: '{"a":300}' }).findings;
+  expect([finding?.reallyChanges, finding?.evidence]).toEqual(["unknown", null]);
+});
+
 test("an omitted host port is a real change in bridge mode", () => {
   const task = (ports: object) => ({
     network_mode: "bridge",
