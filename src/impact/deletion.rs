@@ -93,7 +93,7 @@ pub fn deletion_stake(
     }
 }
 
-/// What a disposal loses, without a part that is known to be kept. `None` leaves it to the category.
+/// Describes the lost data, except a part that is known to be kept. `None` selects the category's text.
 fn lost_data(
     disposal: &'static Disposal,
     resource_type: &ResourceType,

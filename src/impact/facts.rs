@@ -132,7 +132,7 @@ pub struct Disposal {
     pub smaller_loss: Option<SmallerLoss>,
 }
 
-/// What is lost instead if the input shows that a part is kept, such as an instance's root volume.
+/// The loss that remains if the input shows that a part is kept, such as an instance's root volume.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SmallerLoss {

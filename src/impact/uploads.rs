@@ -43,7 +43,7 @@ fn is_uploaded_object(plan: &ReviewedPlan, index: ChangeId) -> bool {
     arguments.contains(&OldArgument::Hidden) && !arguments.contains(&OldArgument::Added)
 }
 
-/// What the input shows of an argument of the old object.
+/// Whether the old object sets an argument, as far as the input shows.
 #[derive(PartialEq, Eq)]
 enum OldArgument {
     Set,

@@ -64,7 +64,7 @@ pub struct DiffRow {
     pub origin: Option<RowOrigin>,
 }
 
-/// What the effects and the fix for two documents need to know about a row. It never leaves the core.
+/// The source of a row, for the effects and the fix of two documents. It never leaves the core.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RowOrigin {
     /// The keys and indexes that lead to the value in New, also inside a string.

@@ -37,7 +37,7 @@ pub enum Expr {
     Call(String, Box<Expr>, Label),
 }
 
-/// What evaluation has removed from a call. It is only displayed, so all labels are equal.
+/// The part of a call that evaluation has removed. It is only displayed, so all labels are equal.
 #[derive(Clone, Eq)]
 pub enum Label {
     None,
