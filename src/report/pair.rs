@@ -273,7 +273,9 @@ impl ReviewedPair {
 
         let usage = self.rule_usage();
         let mistakes = decision.rule_mistakes(&usage.unused);
-        let mut all = self.rules.diagnostics(decision.differences.rules(), &usage.unused, mistakes);
+        let rules = decision.differences.rules();
+        let unused = usage.unused_notes(rules, [&documents.old, &documents.new]);
+        let mut all = self.rules.diagnostics(rules, unused, mistakes);
         all.extend(decision.diagnostics(documents, three_way, &usage.computed_and_set));
         all.extend(first_document_warning(documents));
         all.extend(documents.excerpt.iter().flat_map(|excerpt| excerpt_diagnostics(excerpt)));

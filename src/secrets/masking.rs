@@ -26,7 +26,7 @@
 use super::addresses::REDACTED;
 use super::texts::SecretTexts;
 use crate::credentials::{CredentialSearch, credentials_in};
-use crate::diff::compare::reach;
+use crate::diff::compare::reach_into_strings;
 use crate::diff::decide::{PlanMetadata, ResourceDecision, SiteContext, SiteDecision, node_at};
 use crate::normalize;
 use crate::rules::{Rules, Scope, Term, Word};
@@ -319,11 +319,29 @@ impl Masking {
     }
 
     fn whole_reason(&self, context: &SiteContext) -> Option<MaskReason> {
-        let is_redacted = || !self.undisplayed.is_empty() && self.undisplayed.meet(&stable_path(context));
-        if self.is_marked_site(context) || is_redacted() {
+        if self.is_marked_or_undisplayed(context) {
             return Some(MaskReason::Declared);
         }
         rules_reason(context)
+    }
+
+    fn is_marked_or_undisplayed(&self, context: &SiteContext) -> bool {
+        self.is_marked_site(context)
+            || (!self.undisplayed.is_empty() && self.undisplayed.meet(&stable_path(context)))
+    }
+
+    /// The JSON of two strings that are hidden only because of a rule for a path inside them. It is not for
+    /// display: the caller compares their documents, in which that rule then hides its own path.
+    pub fn strings_around_secret(&self, context: &SiteContext) -> Option<[String; 2]> {
+        let is_decoded_by_rule = !context.resolved().equalities().is_empty();
+        let is_hashed = context.resolved().scope(Scope::Hashed).is_some();
+        if is_decoded_by_rule || is_hashed || self.is_marked_or_undisplayed(context) {
+            return None;
+        }
+
+        rules_reason(context)?;
+        let [old, new] = self.redacted(sides(context), self.kind_of(context))?;
+        Some([old?, new?])
     }
 
     /// Why values without a mark must be redacted: they have a copy of a secret, or a credential.
@@ -484,7 +502,7 @@ fn rules_reason(context: &SiteContext) -> Option<MaskReason> {
         visit(document, node, state.level(), state.resolved.equalities());
 
         let mut is_redacted = false;
-        reach(rules, document, node, state.level().into(), &mut |document, node, level| {
+        reach_into_strings(rules, document, node, state.level().into(), &mut |document, node, level| {
             is_redacted |= rules.hide_at(level);
             visit(document, node, level, rules.equalities_at(level));
         });

@@ -32,5 +32,5 @@ pub use canonical::canonical_text;
 pub use differences::{Difference, Differences};
 pub use equality::{compare, is_one_double};
 pub use option_paths::OptionPaths;
-pub use pattern_walk::reach;
+pub use pattern_walk::{reach, reach_into_strings};
 pub use scope::is_unset;

@@ -2,6 +2,7 @@
 
 use crate::normalize::{self, NormalValue};
 use crate::rules::{EqualityWord, Rules, Term, has_equality};
+use crate::syntax::embedded::read_json_or_yaml;
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::path_set::{self, Level, NestedValue};
 use json_diff::pulumi_value::{self, Opened, Scalar};
@@ -17,6 +18,26 @@ pub fn reach(
 ) {
     let look_into = |document: &Rc<Document>, node: NodeId, level: &[u32]| {
         looked_into(document, node, rules.equalities_at(level))
+    };
+    path_set::reach(rules.patterns(), document, value, level, &look_into, visit);
+}
+
+/// Like [`reach`], but also opens the JSON and YAML strings that no rule declares. Rows have paths inside such
+/// strings, and users copy those paths into `secret` rules.
+pub fn reach_into_strings(
+    rules: &Rules,
+    document: &Rc<Document>,
+    value: NodeId,
+    level: Level,
+    visit: &mut dyn FnMut(&Document, NodeId, &[u32]),
+) {
+    let look_into = |document: &Rc<Document>, node: NodeId, level: &[u32]| {
+        let terms = rules.equalities_at(level);
+        let is_undeclared_string = terms.is_empty() && document.kind(node) == NodeKind::String;
+        if is_undeclared_string && let Some(inner) = read_json_or_yaml(&document.str(node)) {
+            return Some(NestedValue { node: inner.root(), document: Rc::new(inner), is_one: false });
+        }
+        looked_into(document, node, terms)
     };
     path_set::reach(rules.patterns(), document, value, level, &look_into, visit);
 }

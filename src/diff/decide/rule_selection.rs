@@ -53,16 +53,17 @@ impl PairRules {
         PairRules { rules: Rc::new(rules), problems, source: source.clone() }
     }
 
-    /// Diagnoses the rules. `unused` are those that match nothing, and `mistakes` were found by applying them.
-    pub fn diagnostics(&self, rules: &Rules, unused: &[Rc<Rule>], mistakes: Vec<Problem>) -> Vec<Diagnostic> {
+    /// Diagnoses the rules. The problems in `unused` and `mistakes` were found by applying them.
+    pub fn diagnostics(
+        &self,
+        rules: &Rules,
+        unused: Vec<Problem>,
+        mistakes: Vec<Problem>,
+    ) -> Vec<Diagnostic> {
         let mut problems = self.problems.clone();
         problems.extend(check(rules));
         problems.extend(first_of(mistakes.into_iter(), "rules look mistaken."));
-        let unused = unused.iter().map(|rule| {
-            let message = format!("`{}` matches nothing in either document", rule.pattern);
-            Problem::new(Code::RuleUnused, message, rule.span)
-        });
-        problems.extend(first_of(unused, "patterns match nothing."));
+        problems.extend(first_of(unused.into_iter(), "patterns match nothing."));
         diagnostics(problems, Input::Rules, &self.source)
     }
 }

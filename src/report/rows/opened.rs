@@ -11,7 +11,7 @@
 //!
 //! Two JSON strings are opened for any edit, and the other values only for a type mismatch.
 //!
-//! Invariant: the rows of a string come from its masked text, so they show no more than the string does. The
+//! Invariant: the rows of a string come from its masked text, and rules then mask each row by its own path. The
 //! exact text is only used to count the differences that they miss.
 
 use super::container_defaults::ContainerDefaults;
@@ -30,7 +30,7 @@ use crate::syntax::embedded::read_container;
 use crate::syntax::yaml::{to_lossless_json, to_spelled_json};
 use json_diff::diagnostic::Problem;
 use json_diff::diff::{DiffSite, HIDDEN, NodePair, PairedElement, PathId, repeated_keys};
-use json_diff::json::{self, Document, Limits};
+use json_diff::json::{self, Document, Limits, NodeId};
 use std::collections::BTreeSet;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -118,6 +118,10 @@ impl RowBuilder<'_> {
         use ValueType::{List, Map, String};
 
         let (old, new) = (outer.old.as_ref()?, outer.new.as_ref()?);
+        if [old.r#type, new.r#type] == [String, String] && masked_json(old).is_none() {
+            return self.open_around_secret(site);
+        }
+
         let texts = [masked_json(old)?, masked_json(new)?];
         let compare = |documents, format| self.compared.with_documents(site, documents, format);
         let may_reshape = || {
@@ -145,6 +149,15 @@ impl RowBuilder<'_> {
             }
             _ => None,
         }
+    }
+
+    /// Opens two JSON strings that a `secret` rule for an inner path hides, so that their other edits show.
+    fn open_around_secret(&self, site: DiffSite) -> Option<(Opening, Differences)> {
+        let context = self.reviewed.decision().context_in(self.compared, site);
+        let [old, new] = self.reviewed.explained.masking.strings_around_secret(&context)?;
+
+        let documents = json_documents([&old, &new])?;
+        Some((Opening::JsonStrings, self.compared.with_documents(site, documents, Embedded::Json)))
     }
 
     /// Whether the rows miss nothing that masking or parsing has removed, such as a password or a comment.
@@ -190,9 +203,21 @@ fn content(string_json: &str) -> Option<String> {
     Cursor::root(&json::read(string_json.into(), Limits::default()).ok()?).text()
 }
 
-/// Parses containers, and strings that hold one.
+/// Parses containers, and strings that hold one. `None` if they differ in a member that a later one with the
+/// same key overrides, since it would have no row.
 fn json_documents([old, new]: [&str; 2]) -> Option<[Document; 2]> {
-    Some([json_document(old)?, json_document(new)?])
+    let (old, new) = (json_document(old)?, json_document(new)?);
+    (overridden_members(&old) == overridden_members(&new)).then_some([old, new])
+}
+
+/// Their keys and values, alternating.
+fn overridden_members(document: &Document) -> Vec<&str> {
+    let mut texts = Vec::new();
+    for key in repeated_keys(document) {
+        let value = NodeId(key.0 + 1);
+        texts.extend([document.raw(key), document.raw(value)]);
+    }
+    texts
 }
 
 fn json_document(json: &str) -> Option<Document> {

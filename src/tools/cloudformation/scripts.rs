@@ -10,6 +10,7 @@ use super::difference::Differ;
 use super::parameters::StackParameters;
 use super::value::Expr;
 use crate::model::Truth;
+use std::collections::BTreeMap;
 
 /// Stands for a `NoEcho` parameter in a line.
 const SECRET_MARK: char = '\0';
@@ -38,15 +39,16 @@ fn keeps_secret_lines([old, new]: [&Expr; 2], parameters: &StackParameters) -> b
         },
         _ if is_multi_line(old) && is_multi_line(new) => {
             // A branch without the parameter may be the secret's fallback.
-            let lines = secret_lines(old, parameters);
-            !lines.is_empty() && lines == secret_lines(new, parameters)
+            let [old, new] = [old, new].map(|text| with_secret_marks(text, parameters));
+            let lines = secret_lines(&old);
+            !lines.is_empty() && lines == secret_lines(&new) && !moves_secret_line(&old, &new)
         }
         _ => false,
     }
 }
 
-/// The lines that use a `NoEcho` parameter. A call belongs to one line, whatever its arguments are.
-fn secret_lines(text: &Expr, parameters: &StackParameters) -> Vec<String> {
+/// Marks each use of a `NoEcho` parameter. A call belongs to one line, whatever its arguments are.
+fn with_secret_marks(text: &Expr, parameters: &StackParameters) -> String {
     let mut marked = String::new();
     for part in text.parts() {
         if part.contains(&|inner| parameters.is_no_echo(inner)) {
@@ -54,7 +56,36 @@ fn secret_lines(text: &Expr, parameters: &StackParameters) -> Vec<String> {
         }
         marked.push_str(&part.scalar().map_or_else(|| part.to_json(), str::to_owned));
     }
-    marked.lines().filter(|line| line.contains(SECRET_MARK)).map(str::to_owned).collect()
+    marked
+}
+
+fn secret_lines(marked: &str) -> Vec<&str> {
+    marked.lines().filter(|line| line.contains(SECRET_MARK)).collect()
+}
+
+/// Whether a secret line moves past another line. It may then take the place of one that spelled out the secret.
+fn moves_secret_line(old: &str, new: &str) -> bool {
+    let [old, new] = [old, new].map(secret_lines_above);
+    old.iter().any(|(line, above)| new.get(line).is_some_and(|other| other != above))
+}
+
+/// Counts the secret lines above each other line. Blank and repeated lines have no position to compare.
+fn secret_lines_above(marked: &str) -> BTreeMap<&str, usize> {
+    let mut counts = BTreeMap::new();
+    let mut repeated = Vec::new();
+    let mut above = 0;
+    for line in marked.lines().filter(|line| !line.trim().is_empty()) {
+        if line.contains(SECRET_MARK) {
+            above += 1;
+        } else if counts.insert(line, above).is_some() {
+            repeated.push(line);
+        }
+    }
+
+    for line in repeated {
+        counts.remove(line);
+    }
+    counts
 }
 
 /// Unlike the search for copies, this finds a secret of any length, and each item of a comma-delimited one.

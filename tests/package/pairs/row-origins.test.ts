@@ -52,3 +52,10 @@ test("an added element keeps its empty members", () => {
   const added = { name: "api", prefix: "", hosts: [], owner: null };
   expect(rowsOf({ doors: [web] }, { doors: [web, added] })[0]?.new?.text).toBe(json(added));
 });
+
+test("opens a JSON string with a repeated key only if the overridden member is unchanged", () => {
+  const document = (first: number, size: number) => ({ config: `{"a":${first},"a":0,"size":${size}}` });
+
+  expect(rowsOf(document(1, 1), document(1, 2))).toMatchObject([{ path: "config.size" }]);
+  expect(rowsOf(document(1, 1), document(2, 2))).toMatchObject([{ path: "config" }]);
+});
