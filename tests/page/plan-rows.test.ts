@@ -129,3 +129,43 @@ test("a provider log is shown as a collapsible RPC trace", async () => {
   await page.locator(".trace summary").click();
   expect(await lines.first().isVisible()).toBe(false);
 });
+
+describe("a change without a table row", () => {
+  test("stays visible beside the table", async () => {
+    const urn = "urn:pulumi:prod::shop::store:index:Queue::jobs";
+    const state = (provider: string, size: number) => ({
+      urn,
+      type: "store:index:Queue",
+      custom: true,
+      inputs: { size },
+      provider: `urn:pulumi:prod::shop::pulumi:providers:store::${provider}::1`,
+    });
+    const step = { op: "replace", urn, oldState: state("east", 1), newState: state("west", 2) };
+    await inspector.show(JSON.stringify({ steps: [step] }));
+    await inspector.open();
+
+    expect(await shown.attributes("tbody.row", "data-path")).toEqual(["size"]);
+    expect(await inspector.texts(".line-path:visible")).toEqual(["~ provider"]);
+  });
+
+  test("is listed once if there is no table", async () => {
+    const names = ["Delay", "Size"];
+    const ResourceChange = {
+      Action: "Modify",
+      LogicalResourceId: "Jobs",
+      ResourceType: "Custom::Queue",
+      Replacement: "False",
+      Details: names.map((Name) => ({
+        Target: { Attribute: "Properties", Name, RequiresRecreation: "Never" },
+        Evaluation: "Static",
+        ChangeSource: "DirectModification",
+      })),
+    };
+    await inspector.show(
+      JSON.stringify({ StackName: "shop", Changes: [{ Type: "Resource", ResourceChange }] }),
+    );
+    await inspector.open();
+
+    expect(await inspector.texts(".line-path:visible")).toEqual(names.map((name) => `~ ${name}`));
+  });
+});

@@ -21,6 +21,7 @@ import type { View } from "../ui/text.js";
 import { breakable, code, count, number, numberedList, showIf, userText } from "../ui/text.js";
 import { adviceView } from "./advice.js";
 import type { PlanController } from "./controller.js";
+import { changedLines } from "./lines.js";
 import type { OpenResource } from "./open-resource.js";
 
 export function detailView(plan: PlanController, opened: OpenResource, row: RowView): View {
@@ -29,6 +30,7 @@ export function detailView(plan: PlanController, opened: OpenResource, row: RowV
 
   const { trace } = detail.change;
   return html`<div class="detail">
+    ${otherChangesView(detail, row)}
     ${differencesView(editor, detail)}
     ${valuesView(opened, detail, row)}
     ${unlistedKeysView(editor.context, detail)}
@@ -37,6 +39,12 @@ export function detailView(plan: PlanController, opened: OpenResource, row: RowV
     ${factsView(detail)}
     <p class="row-links">${rootCauseLink(plan, detail)} ${resourceLink(plan, detail)}</p>
   </div>`;
+}
+
+/** A table hides the lines of the closed row, so those that it lacks are repeated. */
+function otherChangesView({ otherChanges, rows }: ResourceDetail, { action }: RowView): View {
+  if (rows.items.length === 0 || otherChanges.length === 0) return null;
+  return html`<div class="values">${changedLines(otherChanges, action)}</div>`;
 }
 
 /** The values that the closed row does not show. */

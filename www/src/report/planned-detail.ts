@@ -4,6 +4,7 @@ import { unchangedValuesOf } from "#package/bridge/source.js";
 import type { AttributeValue } from "#package/generated/types.js";
 import { happensTo, isQuestion } from "#package/model/actions.js";
 import type { PlainPlan, Resource } from "#package/model/report.js";
+import { rowsOf } from "#package/model/rows.js";
 import { groupBy, truncate } from "#package/text/collections.js";
 import { furtherAdvice } from "#package/view/plan/change/advice.js";
 import { changeView, driftView, groupAdvice } from "#package/view/plan/change/change.js";
@@ -11,7 +12,7 @@ import { traceLines } from "#package/view/plan/change/trace.js";
 import { groupOf } from "#package/view/plan/outline/outline.js";
 import { hasNoteAsNextStep } from "#package/view/plan/summary/fragment.js";
 import type { AttributeView } from "#package/view/types.js";
-import { valueRow } from "#package/view/values/attribute.js";
+import { attributeView, valueRow } from "#package/view/values/attribute.js";
 import type { Section } from "./document-types.js";
 import type { ResourceDetail, Selection } from "./types.js";
 import { PAGE_SIZE } from "./types.js";
@@ -39,6 +40,11 @@ export function changeOf(resource: Resource, section: Section, plan: PlainPlan):
     trace: traceLines(resource),
   };
 }
+
+export const otherChangesOf = (resource: Resource): AttributeView[] =>
+  rowsOf(resource)
+    .filter(({ findings }) => findings.length === 0)
+    .map((row) => attributeView(row, { surface: "page" }, resource));
 
 /** All values of a created or destroyed resource, or else its unchanged values, which a saved report lacks. */
 export function valuesOf(
