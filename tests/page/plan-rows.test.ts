@@ -1,6 +1,7 @@
 // The content of a plan's open rows.
 /** @module-tag browser */
 
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { oneLine, sharedInspector } from "../support/browser/inspector.js";
 import { violations } from "../support/browser/page.js";
@@ -168,4 +169,20 @@ describe("a change without a table row", () => {
 
     expect(await inspector.texts(".line-path:visible")).toEqual(names.map((name) => `~ ${name}`));
   });
+});
+
+test("the table names the unknown members of a block", async () => {
+  const values = { before: '{"disk": null}', after: '{"disk": [{}]}' };
+  const change = { after_unknown: '{"disk": [{"size": true}]}' };
+  await inspector.showRow(planOf([{ address: "t.a", actions: ["update"], ...values, change }]), "t.a");
+
+  expect(await inspector.texts("[data-label=New] .value")).toEqual(['[{"size": (known after apply)}]']);
+});
+
+test("a value that the input omits is not offered as a secret", async () => {
+  const file = new URL("../cli/cases/hidden-values/unprinted-cdk-value.txt", import.meta.url);
+  await inspector.show(readFileSync(file, "utf8"));
+  await inspector.open();
+
+  expect(await inspector.texts("[data-label=New]")).toEqual(["(value not shown)"]);
 });
