@@ -106,3 +106,14 @@ test("a secret stays hidden until its list is shown", async () => {
   await page.getByRole("button", { name: "Show the values of env" }).first().click();
   await expect.poll(text).toContain("tide-9902");
 });
+
+test("a shown secret can be hidden after a rule opens its list", async () => {
+  await compare(env({ PORT: "80", PASSWORD: "tide-4471" }), env({ PASSWORD: "tide-9902", PORT: "80" }));
+  const text = () => page.locator("[part=table]").textContent();
+  await page.getByRole("button", { name: "Show the values" }).first().click();
+  await expect.poll(text).toContain("tide-9902");
+
+  await shown.after(() => page.getByRole("button", { name: "Normalize" }).click());
+  await page.getByRole("button", { name: "Hide the values" }).first().click();
+  await expect.poll(text).not.toContain("tide-");
+});
