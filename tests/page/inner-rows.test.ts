@@ -117,3 +117,10 @@ test("a shown secret can be hidden after a rule opens its list", async () => {
   await page.getByRole("button", { name: "Hide the values" }).first().click();
   await expect.poll(text).not.toContain("tide-");
 });
+
+test("a rule that several elements share states all of its conditions", async () => {
+  await compare(env({ DOCK: "north ", MODE: "Fast" }), env({ MODE: "fast", DOCK: "north" }));
+
+  const condition = await row('env[name="MODE"].value').locator(".condition").innerText();
+  expect(condition).toMatch(/whitespace.*case-insensitive/);
+});

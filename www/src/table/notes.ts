@@ -42,7 +42,13 @@ function noteOf(row: Row): Note | undefined {
 /** The rule for a whole list or string says nothing about one value inside it. */
 function conditionOf(row: Row): string | undefined {
   const { suggestion } = row;
+  if (suggestion === null) return undefined;
+
   const isForRow = ({ path }: { path: string }) => withWildcards(path) === withWildcards(row.path);
-  const rule = isInner(row) ? suggestion?.inside.find(isForRow) : suggestion;
-  return rule ? (rule.sameIf ?? "the type does not matter here") : undefined;
+  const rules = isInner(row) ? suggestion.inside.filter(isForRow) : [suggestion];
+  if (rules.length === 0) return undefined;
+
+  // The elements of a list share one rule, and each can add a condition to it.
+  const conditions = new Set(rules.flatMap(({ sameIf }) => sameIf ?? []));
+  return [...conditions].join(", and ") || "the type does not matter here";
 }
