@@ -2,7 +2,7 @@
 /** @module-tag browser */
 
 import { beforeEach, expect, test } from "vitest";
-import { Site, violations } from "../support/browser/page.js";
+import { choose, Site, violations } from "../support/browser/page.js";
 
 const site = await Site.open();
 const shown = await site.tab();
@@ -123,4 +123,12 @@ test("a rule that several elements share states all of its conditions", async ()
 
   const condition = await row('env[name="MODE"].value').locator(".condition").innerText();
   expect(condition).toMatch(/whitespace.*case-insensitive/);
+});
+
+test("if a rule merges the rows of a string, its row gets the focus", async () => {
+  await compare(retry({ delay: 1, limit: 5 }), retry({ delay: 2, limit: 6 }));
+  await shown.open("retry.limit");
+  await shown.after(() => choose(page.locator(".choices select").first(), "secret"));
+
+  await expect.poll(() => shown.attributes("tbody:focus-within", "data-row")).toEqual(["retry"]);
 });

@@ -61,6 +61,9 @@ test("the details of a schema are counted, and displace no other row", async () 
   await shown.page.locator("summary", { hasText: "510 new fields" }).click();
   await shown.page.locator(".more-rows").click();
   await expect.poll(paths).toHaveLength(511);
+  await expect
+    .poll(() => shown.attributes("tbody:focus-within", "data-path"))
+    .toEqual([(await paths())[500]]);
 });
 
 test.each([

@@ -41,7 +41,7 @@ export function keepOrder<Keyed extends Pick<Row, "key">>(
 }
 
 /** For `a.b[0]`, returns `a.b[0]`, `a.b` and `a`. */
-function withAncestors(path: string): string[] {
+export function withAncestors(path: string): string[] {
   const paths = [path];
   for (let end = path.length; end > 0 && paths.length < MAX_ANCESTORS; ) {
     end = Math.max(path.lastIndexOf(".", end - 1), path.lastIndexOf("[", end - 1));

@@ -1,6 +1,8 @@
 // Moves the keyboard focus within the element.
 
 import type { LitElement, ReactiveController } from "lit";
+import { covers } from "#package/model/rows.js";
+import { withAncestors } from "../report/order.js";
 
 const ROWS = "tbody.row > tr[tabindex]";
 
@@ -21,10 +23,10 @@ export class Navigation implements ReactiveController {
     this.#resourceBeforeUpdate = this.focusedResource;
   }
 
-  /** If an update removes the focused row or button, the row that replaces it gets the focus. */
+  /** If an update removes the focused row or button, the row with the nearest path gets the focus. */
   hostUpdated(): void {
     if (this.#rowBeforeUpdate !== undefined && this.focused === null)
-      void this.toRow(this.#rowBeforeUpdate, this.#resourceBeforeUpdate);
+      void this.#toFirstOf(withAncestors(this.#rowBeforeUpdate), this.#resourceBeforeUpdate);
 
     // A filter has hidden the row that has the focus.
     if (this.focused?.closest("#list [hidden]")) focus(this.#all("#list")[0]);
@@ -69,10 +71,17 @@ export class Navigation implements ReactiveController {
   }
 
   /** Focuses the row with this key, or else the first row inside its value. */
-  async toRow(key: string, resource?: number | null): Promise<void> {
+  toRow(key: string, resource?: number | null): Promise<void> {
+    return this.#toFirstOf([key], resource);
+  }
+
+  async #toFirstOf(keys: readonly string[], resource?: number | null): Promise<void> {
     await this.host.updateComplete;
     const rows = this.#all(inResource(resource, ROWS));
-    const row = rows.find((row) => keyOf(row) === key) ?? rows.find((row) => keyOf(row)?.startsWith(key));
+    const rowFor = (key: string) =>
+      rows.find((row) => keyOf(row) === key) ?? rows.find((row) => covers(key, keyOf(row) ?? ""));
+
+    const row = keys.map(rowFor).find(Boolean);
     row?.closest("details")?.setAttribute("open", "");
     focus(row);
   }
