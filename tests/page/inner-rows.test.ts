@@ -132,3 +132,11 @@ test("if a rule merges the rows of a string, its row gets the focus", async () =
 
   await expect.poll(() => shown.attributes("tbody:focus-within", "data-row")).toEqual(["retry"]);
 });
+
+test("an open row has its message once", async () => {
+  await compare({ zones: ["a", "b", "c"] }, { zones: ["c", "x", "a"] });
+  const note = await row("zones").locator(".condition").innerText();
+  await shown.open("zones");
+
+  expect(await row("zones").getByText(note).count()).toBe(1);
+});
