@@ -90,7 +90,7 @@ export class Session {
     return (kind === "python" ? toPython : toTypeScript)(rules, isPlan(report) ? undefined : report);
   }
 
-  /** What the exported code does with two documents. */
+  /** Predicts the results of the exported code for two documents. */
   forecast(withSuggestions: boolean): Forecast | undefined {
     const report = this.#redacted;
     if (isPlan(report) || report.format === "refused") return undefined;
