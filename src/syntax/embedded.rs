@@ -1,6 +1,5 @@
 //! Decides whether a string holds JSON, from its first character after any whitespace. Only parsing shows whether it is valid.
 
-use super::yaml::to_lossless_json;
 use json_diff::json::{self, Document, Limits, NodeKind};
 
 /// The kind of JSON value that a text starts: a map, a list or a string.
@@ -28,11 +27,6 @@ pub fn read_container(text: String) -> Option<Document> {
         return None;
     }
     json::read(text.into_bytes(), Limits::default()).ok()
-}
-
-/// Parses a text that is a map or a list, in JSON or else in YAML.
-pub fn read_json_or_yaml(text: &str) -> Option<Document> {
-    read_container(text.to_owned()).or_else(|| read_container(to_lossless_json(text).ok()?))
 }
 
 #[cfg(test)]

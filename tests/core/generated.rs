@@ -169,7 +169,7 @@ const USAGE: &str = r#"
 | `ports[0]` | A list element by index |
 | `containers[*].image` | A property of every list element |
 | `env[name="PORT"].value` | A property of one element in a `keyed` list |
-| `policy.Statement[*].Action` | A value inside a string, if `policy` has a keyword such as `json` or `yaml` |
+| `policy.Statement[*].Action` | A value inside a string, if `policy` has a keyword such as `json` or `yaml`. `secret` needs neither. |
 
 There is no recursive wildcard. In a quoted key, write `\"`, `\\` and `\*` for those literal characters.
 

@@ -2,7 +2,8 @@
 
 use crate::normalize::{self, NormalValue};
 use crate::rules::{EqualityWord, Rules, Term, has_equality};
-use crate::syntax::embedded::read_json_or_yaml;
+use crate::syntax::embedded::read_container;
+use crate::syntax::yaml::to_lossless_json;
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::path_set::{self, Level, NestedValue};
 use json_diff::pulumi_value::{self, Opened, Scalar};
@@ -40,6 +41,11 @@ pub fn reach_into_strings(
         looked_into(document, node, terms)
     };
     path_set::reach(rules.patterns(), document, value, level, &look_into, visit);
+}
+
+/// Parses a text that is a map or a list.
+fn read_json_or_yaml(text: &str) -> Option<Document> {
+    read_container(text.to_owned()).or_else(|| read_container(to_lossless_json(text).ok()?))
 }
 
 /// The value to descend into: a secret's content, an embedded document, or the value itself.

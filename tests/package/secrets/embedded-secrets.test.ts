@@ -1,13 +1,13 @@
 // Declared secrets inside a string: a `secret` rule for an inner path, and a `NoEcho` parameter in a script.
 
 import { describe, expect, test } from "vitest";
-import { compare, review, reviewTemplates, toMarkdown, toText } from "whyreplace";
+import { compare, type Report, review, reviewTemplates, toMarkdown, toText } from "whyreplace";
 import { schemas } from "whyreplace/cloudformation-schemas";
 
 const json = JSON.stringify;
 const [OLD, NEW] = ["plum-orchard", "fig-terrace"];
 
-function printed(report: Parameters<typeof toText>[0], words = [OLD, NEW]) {
+function printed(report: Report, words = [OLD, NEW]) {
   const outputs = [json(report), toText(report, { verbose: true }), toMarkdown(report)].join("\n");
   return words.filter((word) => outputs.includes(word));
 }
