@@ -116,37 +116,6 @@ impl Formatter<'_> {
     }
 }
 
-/// `1.1` and `1.10` are different texts to `CloudFormation`, but as equal numbers they would get no row.
-pub fn quote_respelled_numbers(old: &mut Expr, new: &mut Expr) {
-    if let (Expr::Literal(before), Expr::Literal(after)) = (&*old, &*new)
-        && before != after
-        && without_trailing_zeros(before) == without_trailing_zeros(after)
-    {
-        *old = Expr::Text(before.clone());
-        *new = Expr::Text(after.clone());
-    }
-
-    match (old, new) {
-        (Expr::Map(old), Expr::Map(new)) => {
-            for (key, before) in old {
-                if let Some(after) = new.get_mut(key) {
-                    quote_respelled_numbers(before, after);
-                }
-            }
-        }
-        (Expr::List(old), Expr::List(new)) => {
-            for (before, after) in old.iter_mut().zip(new) {
-                quote_respelled_numbers(before, after);
-            }
-        }
-        _ => {}
-    }
-}
-
-fn without_trailing_zeros(number: &str) -> &str {
-    if number.contains('.') { number.trim_end_matches('0').trim_end_matches('.') } else { number }
-}
-
 fn is_lookup(value: &Expr) -> bool {
     matches!(value, Expr::Call(_, _, Label::Lookup(_)))
 }

@@ -2,7 +2,8 @@
 
 use super::declarations::ChangedDeclaration;
 use super::difference::{Differ, Symbol};
-use super::display::{Formatter, quote_respelled_numbers};
+use super::display::Formatter;
+use super::numbers::quote_respelled_numbers;
 use super::parameters::StackParameters;
 use super::profile::{CONDITIONAL, PROFILE, TYPE_CHANGE};
 use super::sdk_calls::makes_unknown_call;

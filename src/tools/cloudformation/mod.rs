@@ -27,6 +27,7 @@ mod functions;
 mod in_place;
 pub mod marks;
 mod masks;
+mod numbers;
 mod open_parameters;
 mod parameters;
 mod predict;

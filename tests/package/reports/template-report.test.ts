@@ -81,6 +81,17 @@ describe("declarations", () => {
     expect(declared(edit(output, {}, { Condition: "IsHome" }))).toEqual(["Outputs.Url.Condition"]);
   });
 
+  test.each([
+    ["[{id: a, v: 3.10}]", "[{id: b, v: 5}, {id: a, v: 3.1}]", '"3.10"', '"3.1"'],
+    ["[1e3, a]", "[1000, b]", '"1e3"', '"1000"'],
+    ["[{weight: 1.0, size: 1}]", "[{weight: 1.0, size: 2}]", "1", "2"],
+  ])("show the edited number of %s and %s", (old, now, before, after) => {
+    const listing = (list: string) =>
+      `Mappings: {Engines: {eu: {All: ${list}}}}\nResources: {Jobs: {Type: "AWS::SQS::Queue"}}`;
+    const rows = reviewTemplates(listing(old), listing(now), { schemas }).declarations?.[0]?.rows;
+    expect(rows?.map((row) => [row.old?.text, row.new?.text])).toContainEqual([before, after]);
+  });
+
   test("of every section are rows", () => {
     const hasLegacy = { "Fn::Not": [{ "Fn::Equals": [{ Ref: "Legacy" }, "none"] }] };
     const plan = predict(
