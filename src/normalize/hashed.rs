@@ -67,6 +67,16 @@ fn is_hash(text: &str) -> bool {
     digits.len() == DIGITS && digits.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'))
 }
 
+/// Whether `text` is the SHA-1 or SHA-256 hash of `content`.
+pub fn is_any_hash_of(text: &str, content: &str) -> bool {
+    // The lengths in Base64, with and without padding, and in hexadecimal. Most strings need no hashing.
+    match text.trim_ascii().len() {
+        27 | 28 | 40 => is_sha1_of(text, content.as_bytes()),
+        43 | 44 | 64 => is_sha256_of(text, content.as_bytes()),
+        _ => false,
+    }
+}
+
 /// Whether `text` is the SHA-256 hash of `content`, in hexadecimal or Base64.
 pub fn is_sha256_of(text: &str, content: &[u8]) -> bool {
     is_hash_of::<Sha256>(text, content)

@@ -24,7 +24,7 @@ pub use absence::{is_empty, is_empty_value};
 pub use documents::{is_container_default, one_layout};
 pub use embedded::{base64_decoded, base64_encoded};
 pub use folding::{are_one_folded, folded_key};
-pub use hashed::{hash_form, is_same_hash};
+pub use hashed::{hash_form, is_any_hash_of, is_same_hash};
 pub use identity::reference_id;
 pub use normal_value::{NormalPair, NormalValue};
 pub use order::Magnitude;

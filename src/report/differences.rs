@@ -23,8 +23,6 @@ pub struct AssessedDifference {
     pub suggested: Option<Grade>,
     /// Whether it is an edit that forces no replacement once the suggested conversion gives both sides one type.
     pub is_update_if_converted: bool,
-    /// Whether one side stores only a hash of the other, which is then probably a secret.
-    pub is_hashed: bool,
     /// The location of both values, if a two-way comparison found the difference.
     pub site: Option<DiffSite>,
 }
@@ -47,7 +45,6 @@ impl AssessedDifference {
             consequence: None,
             suggested: None,
             is_update_if_converted: false,
-            is_hashed: false,
             site: None,
         }
     }

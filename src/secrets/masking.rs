@@ -10,8 +10,8 @@
 //!
 //! Unless the user revealed the path, `Masking::shown` decides for both values of a site together:
 //!
-//! 1. `whole_reason` asks whether the input or a rule marks the site or a part of it, or whether its path is undisplayed. If so,
-//!    no text is shown.
+//! 1. `whole_reason` asks whether the input or a rule marks the site or a part of it, whether its path is undisplayed,
+//!    or whether one value is the hash of the other. If so, no text is shown.
 //! 2. Otherwise, `content_reason` searches the values for copies of known secrets (`SecretTexts`) and for credentials. What
 //!    counts as a credential depends on the `NameKind`, which `kind_of` derives from the names on the path.
 //! 3. `redacted` replaces only the matches, so that the rest stays readable. It falls back to no text if nothing readable
@@ -29,7 +29,7 @@ use crate::credentials::{CredentialSearch, credentials_in};
 use crate::diff::compare::reach_into_strings;
 use crate::diff::decide::{PlanMetadata, ResourceDecision, SiteContext, SiteDecision, node_at};
 use crate::normalize;
-use crate::rules::{Rules, Scope, Term, Word};
+use crate::rules::{EqualityWord, Rules, Scope, Term, Word, has_equality};
 use crate::schema::{MaskReason, ShownValue};
 use crate::secret_names::{NameKind, PROVIDER_CODE, is_value_of_secret};
 use crate::syntax::cursor::Cursor;
@@ -322,7 +322,7 @@ impl Masking {
         if self.is_marked_or_undisplayed(context) {
             return Some(MaskReason::Declared);
         }
-        rules_reason(context)
+        rules_reason(context).or_else(|| is_stored_as_hash(context).then_some(MaskReason::Guessed))
     }
 
     fn is_marked_or_undisplayed(&self, context: &SiteContext) -> bool {
@@ -472,6 +472,17 @@ pub fn add_differing_credentials(texts: &mut SecretTexts, decision: &ResourceDec
 fn stable_path(context: &SiteContext) -> Path {
     let SiteContext { differences, site, .. } = context;
     differences.paths.path(&differences.pairs, differences.shifted_list(site.path).unwrap_or(site.path))
+}
+
+/// Whether one side stores only a hash of the other, which is then probably a secret.
+fn is_stored_as_hash(context: &SiteContext) -> bool {
+    if has_equality(context.resolved().equalities(), EqualityWord::HashOf) {
+        return true;
+    }
+
+    let texts = sides(context).map(|side| side.and_then(|(document, node)| Scalar::text_at(document, node)));
+    let [Some(old), Some(new)] = texts else { return false };
+    normalize::is_any_hash_of(&old, &new) || normalize::is_any_hash_of(&new, &old)
 }
 
 fn redacts(word: Word) -> bool {

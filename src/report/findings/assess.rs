@@ -7,7 +7,7 @@ use crate::explain::{
 };
 use crate::report::differences::AssessedDifference;
 use crate::report::explained_decision::ExplainedDecision;
-use crate::rules::{EqualityWord, Scope, Word};
+use crate::rules::Scope;
 use crate::schema::{Action, Cause, ChangeKind, Classification, Grade, OldIs, ReallyChanges};
 use json_diff::json::Document;
 use json_diff::path::{Path, Step};
@@ -79,7 +79,6 @@ impl FindingReader<'_> {
         AssessedDifference {
             is_update_if_converted: leaves_update && suggestion.is_some_and(RuleSuggestion::only_converts),
             kind: context.site.kind,
-            is_hashed: is_hashed(context, suggestion),
             forces_replace: decision.forces_replace() && !is_incidental,
             consequence,
             suggested: if decision.is_consequence { None } else { resolving_grade(suggestion, remaining) },
@@ -154,14 +153,6 @@ impl ExplainedDecision {
             is_computed && is_unknown && !decision.forces_replace() && self.decision.is_replaced();
         follows_replacement.then_some(Consequence::OfReplacement)
     }
-}
-
-fn is_hashed(context: &SiteContext, suggestion: Option<&RuleSuggestion>) -> bool {
-    let suggested =
-        suggestion.and_then(|suggestion| suggestion.rules.first()).into_iter().flat_map(|rule| &rule.words);
-    suggested
-        .chain(context.resolved().equalities())
-        .any(|term| term.word == Word::Equality(EqualityWord::HashOf))
 }
 
 /// The grade of a suggestion, unless it leaves some of the `remaining` differences.

@@ -56,6 +56,24 @@ test("a secret against its hash gets a suggestion and stays masked", () => {
   ]);
 });
 
+test.each([
+  ["sha1", "hex"],
+  ["sha1", "base64"],
+  ["sha256", "hex"],
+  ["sha256", "base64"],
+] as const)(
+  "any value against its %s hash in %s is redacted, unless it is revealed",
+  (algorithm, encoding) => {
+    const word = "plum-orchard";
+    const hash = createHash(algorithm).update(word).digest(encoding);
+
+    for (const report of [compare({ word: hash }, { word }), compare({ word }, { word: hash })]) {
+      expect(JSON.stringify([report, report.detail(0)]) + toText(report)).not.toContain(word);
+    }
+    expect(compare({ word: hash }, { word }, { reveal: ["word"] }).rows?.[0]?.new?.text).toBe(`"${word}"`);
+  },
+);
+
 test("a report does not show a Pulumi secret or its hash", () => {
   const secret = { "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270", value: "hunter2" };
   const hash = createHash("sha256").update(secret.value).digest("base64");
