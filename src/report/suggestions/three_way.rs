@@ -8,6 +8,7 @@ use crate::report::explained_decision::{DisplayContext, ExplainedDecision};
 use crate::report::findings::described_suggestion;
 use crate::schema::{FieldAction, Finding, Grade, Outcome, ReallyChanges};
 use json_diff::diff::PathId;
+use json_diff::path::Path;
 use std::rc::Rc;
 
 /// The limit on predicted outcomes. Each reevaluates the whole resource.
@@ -61,7 +62,8 @@ fn useful_suggestions(all: &[ThreeSides], display: &DisplayContext) -> Vec<Usefu
     for (part, sides) in all.iter().enumerate() {
         for (index, suggestion) in candidates(sides.three_way, display) {
             let three_way = accepting(sides, std::iter::once(&suggestion));
-            if three_way.leaves_alone(&sides.three_way.fields[index].difference.path) {
+            let value = ruled_value(&sides.three_way.fields[index].difference.path, &suggestion);
+            if three_way.leaves_alone(&value) {
                 let alone = three_way.outcome(sides.documents);
                 useful.push(UsefulSuggestion { part, finding: first + index, suggestion, alone });
             }
@@ -69,6 +71,16 @@ fn useful_suggestions(all: &[ThreeSides], display: &DisplayContext) -> Vec<Usefu
         first += sides.three_way.finding_count() as usize;
     }
     useful
+}
+
+/// The field, or the list or map around it that the rule is for. Such a rule gives the remaining edits other
+/// paths, as from `env[0].value` to `env[name="A"].value`.
+fn ruled_value(field: &Path, suggestion: &RuleSuggestion) -> Path {
+    let mut value = field.clone();
+    if let Some(pattern) = suggestion.patterns().next() {
+        value.0.truncate(pattern.0.len());
+    }
+    value
 }
 
 /// Suggestions for the fields that are not skipped, each with its field index.

@@ -100,3 +100,14 @@ test("a masked property is flagged, and a token limit is not masked", () => {
     { property: "max_tokens", action: "update", oldValue: 1, newValue: 2 },
   ]);
 });
+
+test("a three-way comparison calls a reordered list possibly equal only if it has no edit", () => {
+  const zone = { name: "ZONE", value: "a" };
+  const size = (value: string) => ({ name: "SIZE", value });
+  const old = { env: [zone, size("2")] };
+  const firstFinding = (value: string) =>
+    compare(old, { env: [size(value), zone] }, { remote: old }).findings[0];
+
+  expect(firstFinding("2")).toMatchObject({ reallyChanges: "unknown", suggestion: { path: "env" } });
+  expect(firstFinding("3")).toMatchObject({ reallyChanges: "yes", suggestion: null });
+});
