@@ -68,6 +68,35 @@ test("an answer moves no row and no menu", async () => {
   );
 });
 
+test("after an answer, only a new width releases the room that keeps the rows in place", async () => {
+  const reservedHeights = () =>
+    page.locator("html, .pair .verdict").evaluateAll((all) => all.map((each) => each.style.minHeight));
+  const resize = async (width: number, height: number) => {
+    await page.setViewportSize({ width, height });
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+  };
+  await resize(390, 844);
+  await compare({ port: "80", size: 1 }, { port: 80, size: 2 });
+  await shown.after(() => shown.classify("size", "immutable"));
+  const reserved = await reservedHeights();
+  expect(reserved).not.toEqual(["", ""]);
+
+  // A phone's toolbar appears.
+  await resize(390, 780);
+  expect(await reservedHeights()).toEqual(reserved);
+
+  await resize(844, 390);
+  await expect.poll(reservedHeights).toEqual(["", ""]);
+});
+
+test("on a tablet, a key of ordinary length stays on one line beside its menu", async () => {
+  await page.setViewportSize({ width: 800, height: 800 });
+  await compare({ availabilityZone: "a" }, { availabilityZone: "b" });
+
+  expect(await shown.mutability("availabilityZone").isVisible()).toBe(true);
+  expect((await boxOf("[data-path=availabilityZone] th code")).height).toBeLessThan(24);
+});
+
 test("a long value spans its row, Old above New", async () => {
   await compare({ name: LONG, size: 1 }, { name: "short", size: 2 });
   const cells = (path: string) =>
