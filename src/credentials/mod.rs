@@ -11,5 +11,5 @@ mod yaml_block;
 pub use generated::{generated_words, is_base64, is_distinctive, looks_generated};
 pub use search::{CredentialSearch, credentials_in, decoded, may_hold_secret};
 pub use secret_list::{SecretEvidence, SecretList};
-pub use text::credentials;
+pub use text::{credentials, first_word};
 pub use urls::url_passwords;

@@ -84,6 +84,18 @@ pub fn credentials(text: &str) -> Vec<FoundCredential> {
     found
 }
 
+/// A credential without a clear end extends over the rest of its line. This locates the likely secret in it.
+pub fn first_word(credential: &str) -> Option<Range<usize>> {
+    let mut start = 0;
+    for word in credential.split([' ', '\t', '\r', '\n', '"', '\'', ';', '&', ',']) {
+        if !["", "Bearer", "Basic", "|", "|-", ">", ">-"].contains(&word) {
+            return Some(start..start + word.len());
+        }
+        start += word.len() + 1;
+    }
+    None
+}
+
 /// How a value follows its name.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Separator {
