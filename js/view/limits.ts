@@ -1,4 +1,12 @@
 // How much a report shows by default. Whatever exceeds a limit is counted.
+//
+// Text and Markdown also leave out, whatever their length:
+//
+// - routine differences, such as computed attributes that become unknown (`values/fold.ts`),
+// - most values of a large removed module,
+// - advice on routine updates (`plan/change/default-fixes.ts`),
+// - a policy that is read during apply, if its known statements are unchanged
+//   (`plan/change/deferred-policies.ts`).
 
 import type { ViewOptions } from "./types.js";
 

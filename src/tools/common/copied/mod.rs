@@ -1,4 +1,13 @@
 //! Undoes what browsers and terminals do to copied text. Every reader, and the scan for unread plans, sees only the result.
+//!
+//! | Module | Undoes |
+//! |---|---|
+//! | `spaces` | Unicode spaces, outside JSON strings |
+//! | `line_numbers` | Four or more consecutive line numbers |
+//! | `wrapping` | The line breaks of a terminal of 40 to 400 columns |
+//!
+//! The plan stays complete after these repairs. Any other line break makes it incomplete, even if
+//! `terraform::text::paste` can rejoin the lines.
 
 mod line_numbers;
 mod spaces;

@@ -1,5 +1,20 @@
 //! Restores plan text that went through an issue tracker or a chat. The repairs are heuristic, so they apply only to text that
 //! is incomplete as it stands, and the result never counts as complete.
+//!
+//! | Damage | Repair |
+//! |---|---|
+//! | Markdown or HTML | `markup` removes emphasis, code spans, quotes, bullets, escapes and entities. |
+//! | Word wrap | `word_wrap` rejoins the lines. |
+//! | Lost or misplaced symbols, markers, indentation or line breaks | `notation` restores them where the rest of the line allows it. |
+//!
+//! Missing parts cannot be repaired, so the reader works without them:
+//!
+//! | Missing | Handling |
+//! |---|---|
+//! | The heading | The action is a replacement if a line has `# forces replacement`, otherwise an update. |
+//! | The resource type | `providers::facts::inferred_type` supplies one if only one type has the attributes. |
+//! | The rest of a value, as after `...` | The visible changes are reported, but no snippet is built from the value. |
+//! | The enclosing blocks | Paths start at the first visible block. |
 
 mod literals;
 mod markup;
