@@ -43,8 +43,9 @@ inputs:
 
 outputs:
   exit-code:
-    description: 0 if the gate passed, 1 if it failed, 2 if it could not decide.
-    value: ${{ steps.report.outputs.exit-code || steps.source.outputs.exit-code }}
+    description: 0 if the gate passed, 1 if it failed, 2 if it could not decide or could not run.
+    # An empty output would equal 0 in a workflow's condition.
+    value: ${{ steps.report.outputs.exit-code || '2' }}
   create:
     description: The number of resources to create, or `unknown`.
     value: ${{ steps.report.outputs.create || 'unknown' }}

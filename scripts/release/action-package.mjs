@@ -34,7 +34,6 @@ if (release === undefined) {
   console.log(
     `::error::${TARBALL} does not match its checksum. Pin the action to a commit to build from source.`,
   );
-  appendFileSync(GITHUB_OUTPUT, "exit-code=2\n");
   process.exitCode = 2;
 }
 

@@ -122,7 +122,8 @@ async function runAction(runner: Runner, variables: object = {}) {
     if (result.failed) break;
   }
   const sources = /value: \$\{\{ (.*) \}\}/.exec(DEFINITION)?.[1]?.split(" || ");
-  return { ran, log, exitCode: sources?.map((name) => context.get(name)).find(Boolean) };
+  const evaluate = (source: string) => /^'(.*)'$/.exec(source)?.[1] ?? context.get(source);
+  return { ran, log, exitCode: sources?.map(evaluate).find(Boolean) };
 }
 
 const DOWNLOADED = { ran: ["source", "report"], exitCode: "1" };
@@ -173,6 +174,15 @@ describe.skipIf(process.platform === "win32")("the action", () => {
       log: expect.stringMatching(/^::error::.* does not match its checksum/),
     });
     expect(existsSync(join(runner.action, "dist"))).toBe(false);
+  });
+
+  test("sets exit-code to 2 if the build fails", async () => {
+    const runner = runnerWith("local");
+    writeFileSync(join(runner.work, "npm"), "#!/bin/sh\nexit 1\n");
+    expect(await runAction(runner)).toMatchObject({
+      ran: ["source", "actions/cache/restore", "npm run prepare"],
+      exitCode: "2",
+    });
   });
 
   test.each<[string, typeof assets, string]>([
