@@ -21,10 +21,11 @@ export class CommentApi {
    * @param {string} baseUrl
    * @param {string} token
    * @param {NodeJS.ProcessEnv} env Names the proxy, if any.
+   * @param {string} [tokenName] What an error calls the token.
    */
-  constructor(baseUrl, token, env) {
+  constructor(baseUrl, token, env, tokenName = "the token") {
     // fetch() would quote an invalid header value in its error.
-    if (!/^[!-~]+$/.test(token)) throw new Error("the token is missing or malformed");
+    if (!/^[!-~]+$/.test(token)) throw new Error(`${tokenName} is missing or malformed`);
     this.baseUrl = baseUrl;
     this.token = token;
     this.env = env;
@@ -68,13 +69,19 @@ export class CommentApi {
    */
   async #findPrevious({ path, isOwn }, body) {
     const marker = body.slice(0, body.indexOf("\n"));
+    /** @type {Set<number>} */
+    const seen = new Set();
     for (let page = 1; ; page++) {
       const comments = /** @type {Comment[]} */ (
         await this.get(`${path}?per_page=${PAGE_SIZE}&page=${page}`)
       );
       const found = comments.find((comment) => comment.body?.startsWith(marker) && isOwn(comment));
-      // GitLab filters notes after paging, so a short page is not necessarily the last.
-      if (found || comments.length === 0) return found;
+      if (found) return found;
+
+      // GitLab filters notes after paging, so a short page is not necessarily the last. Gitea ignores `page`,
+      // so its last page is not followed by an empty one.
+      if (comments.every(({ id }) => seen.has(id))) return undefined;
+      for (const { id } of comments) seen.add(id);
     }
   }
 

@@ -61,7 +61,9 @@ export async function runJob(host, args) {
 async function comment({ env }, body, updateOnly) {
   const { CI_API_V4_URL, CI_MERGE_REQUEST_PROJECT_ID, CI_MERGE_REQUEST_IID, COMMENT_TOKEN = "" } = env;
   if (!CI_API_V4_URL || !CI_MERGE_REQUEST_IID) throw new Error("this is not a merge request pipeline");
-  const api = new CommentApi(CI_API_V4_URL, COMMENT_TOKEN.trim(), env);
+  if (COMMENT_TOKEN === "") throw new Error("COMMENT_TOKEN is not set, or is a protected variable");
+
+  const api = new CommentApi(CI_API_V4_URL, COMMENT_TOKEN.trim(), env, "COMMENT_TOKEN");
   const notes = `/projects/${CI_MERGE_REQUEST_PROJECT_ID}/merge_requests/${CI_MERGE_REQUEST_IID}/notes`;
   const account = await api.account();
   await api.publish(

@@ -28,6 +28,9 @@ const faults: string[] = [];
 const takeFault = (name: string) => faults.includes(name) && faults.splice(faults.indexOf(name), 1);
 /** The credentials of requests that used the server as a proxy. */
 const proxied = new Set<string | undefined>();
+/** Like Gitea, the server can answer a request for any page with all comments. */
+let ignoresPage = false;
+let listings = 0;
 
 const server = createServer(async (request, response) => {
   const { pathname, searchParams } = new URL(request.url ?? "", "http://localhost");
@@ -41,6 +44,8 @@ const server = createServer(async (request, response) => {
   const author = token === "Bearer personal" ? { id: 3, type: "User" } : BOT;
   if (pathname === "/user") return token === "Bearer workflow" ? reply(403) : reply(200, author);
   if (request.method === "GET" && LIST.test(pathname)) {
+    // The refusal ends a search that would not end otherwise.
+    if (ignoresPage) return ++listings > 10 ? reply(400) : reply(200, comments);
     const [page, size] = [Number(searchParams.get("page")), Number(searchParams.get("per_page"))];
     return reply(200, comments.slice((page - 1) * size, page * size));
   }
@@ -71,6 +76,8 @@ beforeEach(() => {
   comments.length = 0;
   faults.length = 0;
   proxied.clear();
+  ignoresPage = false;
+  listings = 0;
   for (const [name, text] of Object.entries(FILES)) writeFileSync(join(cwd, name), text);
 });
 afterAll(() => {
@@ -114,6 +121,19 @@ describe.each(Object.entries({ github, gitlab }))("%s", (_, report) => {
     expect((await report("safe.json")).status).toBe(0);
     expect(comments.filter(({ body }) => body !== MARKER)).toMatchObject([
       { id: 230, body: expect.stringContaining("aws_iam_role.app") },
+    ]);
+  });
+
+  test("stops searching when a page repeats", async () => {
+    ignoresPage = true;
+    addComment("Looks good.", REVIEWER);
+    await report("loss.json");
+    expect(listings).toBe(2);
+
+    await report("safe.json");
+    expect(comments.map(({ body }) => body)).toEqual([
+      "Looks good.",
+      expect.stringContaining("aws_iam_role"),
     ]);
   });
 
@@ -200,6 +220,12 @@ test("both integrations accept destroy", async () => {
     await run("gitlab.mjs", ["safe.json", "--fail-on", "destroy"], {}),
   ];
   expect(results.map(({ status }) => status)).toEqual([1, 1]);
+});
+
+test.each(["", "two words"])("whyreplace-gitlab names the variable if its token is %j", async (token) => {
+  const { status, log } = await gitlab("loss.json", { token });
+  expect([status, comments]).toEqual([1, []]);
+  expect(log.split("\n").filter((line) => line.includes("warning"))).toMatchSnapshot();
 });
 
 test("whyreplace-gitlab reads the title after -no-color", async () => {
