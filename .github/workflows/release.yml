@@ -67,12 +67,7 @@ jobs:
         with:
           node-version: 24 # Trusted publishing requires npm 11.5.1.
           package-manager-cache: false
-      - run: |
-          registry=$(npm config get registry)
-          echo "${registry#https:}:_authToken=\${NPM_TOKEN}" > ~/.npmrc
-          npm publish ./*.tgz --ignore-scripts
-        env:
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
+      - run: npm publish ./*.tgz --ignore-scripts
 
   pages:
     needs: release
