@@ -6,6 +6,7 @@ use crate::input::objects::{ManifestPair, StreamPart, pair_lone, pair_streams};
 use crate::providers::facts::kubernetes::is_live_object;
 use crate::report::ReviewedPair;
 use crate::schema::{Classification, OldIs};
+use crate::syntax::cursor::Cursor;
 use serde::Serialize;
 
 /// Its names are not redacted, so they are only for matching.
@@ -75,6 +76,11 @@ pub fn stream_pairing(whole: &ComparedPair) -> Option<StreamPairing> {
 fn lone_pairing(compared: &ReviewedPair) -> Option<StreamPairing> {
     let (documents, reviewed) = (compared.documents(), compared.resource());
     let decision = reviewed.decision();
+    let is_state = decision.options.old_is == Some(OldIs::State);
+    if is_state && are_untyped_inputs(Cursor::root(&documents.new)) {
+        return None;
+    }
+
     let is_ignored = |key: &str| {
         let mut ignored = decision.contexts(|site| matches!(site.classification, Classification::Ignored(_)));
         ignored.any(|(_, context)| {
@@ -84,9 +90,14 @@ fn lone_pairing(compared: &ReviewedPair) -> Option<StreamPairing> {
 
     let mut manifests = pair_lone([&documents.old, &documents.new], &is_ignored)?;
     let [old, new] = manifests.pairs.first()?.sides;
-    let is_live = old.is_some_and(is_live_object) || decision.options.old_is == Some(OldIs::State);
+    let is_live = old.is_some_and(is_live_object) || is_state;
     let obstacle = if is_live && new.is_some() { None } else { manifests.gate_obstacle() };
 
     let objects = vec![PairedObject::new(manifests.pairs.pop()?, None)];
     Some(StreamPairing { obstacle, objects, is_lone: true, is_live })
+}
+
+/// A provider adds `apiVersion` and `kind` to its state, so its inputs need neither.
+fn are_untyped_inputs(new: Cursor) -> bool {
+    new.members().len() > 0 && !new.has("apiVersion") && !new.has("kind")
 }

@@ -118,20 +118,19 @@ pub fn pair_streams(documents: [&Document; 2]) -> Option<Result<PairedStreams<'_
     Some(pair(&old.manifests, &new.manifests).map(|pairs| PairedStreams { pairs, strays }))
 }
 
-/// Pairs two lone manifests whatever their identities are, or one with an empty New. `is_ignored` says
-/// whether the user ignores a key of the metadata, which then is no part of the identity.
+/// Pairs two lone manifests whatever their identities are, or one with a New that is no manifest.
+/// `is_ignored` says whether the user ignores a key of the metadata, which then is no part of the identity.
 pub fn pair_lone<'d>(
     documents: [&'d Document; 2],
     is_ignored: &dyn Fn(&str) -> bool,
 ) -> Option<PairedStreams<'d>> {
     let [old, new] = documents.map(Cursor::root);
-    let is_emptied = new.kind() == NodeKind::Null || (new.is_map() && new.members().len() == 0);
-    if !is_object(old) || !(is_emptied || is_object(new)) {
+    if !is_object(old) {
         return None;
     }
 
     let [mut before, after] = [old, new].map(ObjectIdentity::of);
-    if is_emptied {
+    if !is_object(new) {
         return Some(PairedStreams {
             pairs: vec![before.pair([Some(old), None])],
             strays: Default::default(),
