@@ -25,7 +25,7 @@
 
 use super::addresses::REDACTED;
 use super::texts::SecretTexts;
-use crate::credentials::{CredentialSearch, credentials_in};
+use crate::credentials::{CredentialSearch, credentials_in, decoded};
 use crate::diff::compare::reach_into_strings;
 use crate::diff::decide::{PlanMetadata, ResourceDecision, SiteContext, SiteDecision, node_at};
 use crate::normalize;
@@ -38,7 +38,7 @@ use json_diff::diff::PathId;
 use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::kinds::ValueType;
 use json_diff::path::{Path, PathSyntax, Step};
-use json_diff::path_set::PatternSet;
+use json_diff::path_set::{Level, PatternSet};
 use json_diff::pulumi_value::{self, Scalar};
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
@@ -534,13 +534,16 @@ fn embedded_reason(
     level: &[u32],
     terms: &[Term],
 ) -> Option<MaskReason> {
-    if document.kind(node) != NodeKind::String || terms.is_empty() {
+    if document.kind(node) != NodeKind::String {
         return None;
     }
+    if terms.is_empty() {
+        return may_hold_unreached_secret(rules, (document, node), level).then_some(MaskReason::Declared);
+    }
 
-    let decoded = Scalar::at(document, node)
+    let normalized = Scalar::at(document, node)
         .map(|text| normalize::as_written(terms, normalize::NormalValue::Scalar(text)));
-    let Some(Ok(normalize::NormalValue::Container(inner, root))) = decoded else {
+    let Some(Ok(normalize::NormalValue::Container(inner, root))) = normalized else {
         // An unparsable string may still contain a secret.
         return rules.have_below(level, redacts).then_some(MaskReason::Declared);
     };
@@ -551,6 +554,42 @@ fn embedded_reason(
     // Only a rule can tell that the string is a document.
     let has_credential = |document, node| !credentials_in(document, node, NameKind::Plain).is_empty();
     (has_credential(&inner, root) && !has_credential(document, node)).then_some(MaskReason::Guessed)
+}
+
+/// Whether a `secret` rule points into a string that cannot be parsed, and that has the rule's last key.
+fn may_hold_unreached_secret(rules: &Rules, (document, node): ValueIn, level: &[u32]) -> bool {
+    if !rules.have_below(level, redacts) {
+        return false;
+    }
+
+    let text = document.str(node);
+    let plain = decoded(&text).unwrap_or_default();
+    let has_text = |part: &String| text.contains(part.as_str()) || plain.contains(part.as_str());
+    let may_match = |index: usize| {
+        let rule = &rules.rules()[index];
+        rule.has(Word::Scope(Scope::Secret)) && last_key_below(rules, index, level).iter().all(has_text)
+    };
+    rules.patterns().inside(level).any(may_match) && normalize::document_in(&text).is_none()
+}
+
+/// The last key that a rule names below a level, as its parts between wildcards. There are none if only
+/// indexes and wildcards follow, as in `config.*`.
+fn last_key_below<'r>(rules: &'r Rules, index: usize, level: &[u32]) -> &'r [String] {
+    let (patterns, steps) = (rules.patterns(), &rules.rules()[index].pattern.0);
+    for (start, step) in steps.iter().enumerate().rev() {
+        match step {
+            Step::Key(key) => return std::slice::from_ref(key),
+            Step::KeyLike(parts) => return parts,
+            _ => {}
+        }
+
+        let end =
+            steps[start..].iter().fold(Level::from_slice(level), |at, step| patterns.next_step(&at, step));
+        if patterns.ending_at(&end).any(|each| each == index) {
+            break;
+        }
+    }
+    &[]
 }
 
 /// A site's old and new values for display, without source ranges.
