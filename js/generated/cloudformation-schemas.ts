@@ -1796,7 +1796,7 @@ AWS::SecurityLake::Subscriber|DataLakeArn|||d||AccessTypes DataLakeArn Sources S
 AWS::SecurityLake::SubscriberNotification|SubscriberArn||SubscriberArn|d||NotificationConfiguration SubscriberArn|
 AWS::Serverless::Api||Domain/BasePath Domain/DomainName StageName|||
 AWS::Serverless::Application|||||
-AWS::Serverless::Function|FunctionName PackageType TenancyConfig||FunctionName||
+AWS::Serverless::Function|FunctionName PackageType TenancyConfig|DurableConfig|FunctionName||
 AWS::Serverless::HttpApi||Domain/BasePath Domain/DomainName StageName|||
 AWS::Serverless::SimpleTable|PrimaryKey TableName||TableName||
 AWS::Serverless::StateMachine|Name Type||Name||
