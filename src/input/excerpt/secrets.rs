@@ -4,7 +4,7 @@
 
 use super::omissions::is_omitted;
 use crate::credentials::{SecretEvidence, decoded, generated_words};
-use crate::secret_names::{NameKind, is_secret_data, is_variable_name, is_variable_value};
+use crate::secret_names::{NameKind, is_name_of_value, is_secret_data, is_variable_value};
 use crate::syntax::cursor::Cursor;
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step, is_hidden_parent};
@@ -123,8 +123,9 @@ impl ExcerptSecrets<'_> {
             return self.found.push((self.path.clone(), evidence));
         }
 
-        let has_name = value.members().any(|(key, _)| is_variable_name(&key));
         for (key, member) in value.members() {
+            let has_name =
+                is_variable_value(&key) && value.members().any(|(name, _)| is_name_of_value(&name, &key));
             self.path.0.push(Step::Key(key.clone()));
             let scope = self.scopes.get(&self.path).map_or(place.scope, Rc::as_ref);
             self.visit(member, SecretPlace { scope, ..place }.inside(&key, has_name));

@@ -74,7 +74,7 @@ fn add_results(value: &Expr, found: &mut Vec<Expr>) {
 }
 
 /// The branches of an `Fn::If`, or the entries and the default of a lookup.
-fn alternatives(value: &Expr) -> Vec<&Expr> {
+pub fn alternatives(value: &Expr) -> Vec<&Expr> {
     match value {
         Expr::Call(name, arguments, _) if name == "Fn::If" => arguments.items().iter().skip(1).collect(),
         Expr::Call(_, arguments, Label::Lookup(lookup)) => {

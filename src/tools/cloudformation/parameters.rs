@@ -4,6 +4,7 @@
 //! unless its declaration changes. For a Systems Manager parameter, that value is a name, which is looked up separately.
 
 use super::difference::Differ;
+use super::nested_secrets::NestedSecret;
 use super::ssm;
 use super::value::{Expr, Fields};
 use super::{NEW, OLD};
@@ -31,12 +32,22 @@ impl Bindings {
 pub struct StackArguments {
     /// Old and new.
     pub values: [Fields; 2],
-    /// Whether each value from a parent stack changes.
+    /// The parameters whose old value is only assumed to be the new one.
+    pub assumed: BTreeSet<String>,
+    /// Whether each value from a parent stack changes, and each whose assumed old value is in doubt.
     pub changes: IndexMap<String, Truth>,
     /// Whether the parent computes the whole map of values, and it may change.
     pub all_may_change: bool,
     /// The values from a parent stack that may name a public Systems Manager parameter.
     pub public_paths: BTreeMap<String, String>,
+}
+
+impl StackArguments {
+    /// Whether an evaluated text may come from an old value that is only assumed.
+    pub fn may_be_assumed(&self, text: &str) -> bool {
+        let mut values = self.assumed.iter().filter_map(|name| self.values[OLD].get(name)?.scalar());
+        values.any(|value| !value.is_empty() && text.contains(value))
+    }
 }
 
 #[derive(Default)]
@@ -48,6 +59,8 @@ pub struct StackParameters {
     pub no_echo: BTreeSet<String>,
     /// Their defaults, allowed values and supplied values.
     pub secrets: Vec<Expr>,
+    /// The secret parameters of the nested stacks that were read.
+    pub nested_secrets: Vec<NestedSecret>,
     /// The names of the Systems Manager parameters from which a parameter takes its value.
     pub sources: BTreeMap<String, Vec<Expr>>,
     /// The parameters whose own value may name a public Systems Manager parameter.

@@ -6,6 +6,9 @@ use super::difference::Differ;
 use super::edits;
 use super::emit::StackEmitter;
 use super::externals::{Lookups, Resolver};
+use super::nested_secrets::{NestedSecret, possible_secrets, secret_parameters};
+use super::new_entries::withdraw_doubtful_values;
+use super::no_echo::add_secrets;
 use super::open_parameters;
 use super::parameters::{StackArguments, StackParameters, redeclared};
 use super::predict::{StackScope, dependency_order, predict};
@@ -50,6 +53,13 @@ pub struct PredictedStack {
     pub destroyed: BTreeSet<String>,
     /// Notes on the edits behind the changes.
     pub causes: Vec<Problem>,
+}
+
+/// The facts about a nested stack that its parent needs.
+#[derive(Default)]
+struct StackInterface {
+    outputs: OutputChanges,
+    secret_parameters: Vec<String>,
 }
 
 struct StackPredictor<'p> {
@@ -108,7 +118,10 @@ fn supplied_arguments(
 
     let assumed =
         kept.keys().filter(|name| !name.starts_with("AWS::") && !old_parameters.contains_key(*name));
-    let assumed = listed(assumed.map(String::as_str), ", ");
+    arguments.assumed.extend(assumed.cloned());
+    withdraw_doubtful_values(&mut arguments, templates.each_ref().map(Template::root));
+
+    let assumed = listed(arguments.assumed.iter().map(String::as_str), ", ");
     if !assumed.is_empty() {
         let message =
             format!("the deployed stack is assumed to have the supplied value of {assumed} already");
@@ -119,14 +132,14 @@ fn supplied_arguments(
 }
 
 impl<'p> StackPredictor<'p> {
-    /// Adds the predicted changes of a stack to the plan, and returns whether each of its outputs changes.
-    /// `parent` is the resource that declares a nested stack.
+    /// Adds the predicted changes of a stack to the plan. `parent` is the resource that declares a nested
+    /// stack.
     fn stack(
         &mut self,
         templates: &[Template; 2],
         arguments: &StackArguments,
         parent: Option<&Transition>,
-    ) -> OutputChanges {
+    ) -> StackInterface {
         let name = if self.path.is_empty() { DEFAULT_STACK.to_owned() } else { self.path.join("/") };
         let stack = self.builder.stack(name, &PROFILE);
         self.builder.stacks[stack].display_name = self.display_name();
@@ -147,15 +160,23 @@ impl<'p> StackPredictor<'p> {
         );
 
         self.predict_resources(&mut update, arguments, parent);
+        for secret in &update.parameters.nested_secrets {
+            let values =
+                update.resources.get(&secret.stack).map(|stack| possible_secrets(stack, secret, roots));
+            add_secrets(&mut self.builder, values.unwrap_or_default());
+        }
 
         let users = edits::changed_users(&update.resources);
         let declarations = changed_declarations(roots, &update, &users);
         self.emit(stack, &update, &declarations);
         self.causes.extend(edits::causes(&declarations, &users));
 
-        let outputs = update.output_changes();
+        let interface = StackInterface {
+            outputs: update.output_changes(),
+            secret_parameters: secret_parameters(roots, &update.parameters),
+        };
         self.producers.push(update.into_producer(stack));
-        outputs
+        interface
     }
 
     /// Predicts resources in dependency order, so that each sees the changes to those that it references.
@@ -187,10 +208,18 @@ impl<'p> StackPredictor<'p> {
 
             if resource.sides().any(|side| side.behavior().is_nested_stack()) {
                 let passed = nested_arguments(&resource, arguments, &update.parameters, differ);
-                let outputs = self.nested_stack(&resource, &passed);
-                resource.is_accounted_for = outputs.is_some();
-                for (name, change) in outputs.into_iter().flatten() {
+                let interface = self.nested_stack(&resource, passed);
+                resource.is_accounted_for = interface.is_some();
+
+                let StackInterface { outputs, secret_parameters } = interface.unwrap_or_default();
+                for (name, change) in outputs {
                     update.nested_outputs.insert(format!("{}.Outputs.{name}", resource.id), change);
+                }
+                for parameter in secret_parameters {
+                    update
+                        .parameters
+                        .nested_secrets
+                        .push(NestedSecret { stack: resource.id.clone(), parameter });
                 }
             }
 
@@ -271,9 +300,12 @@ impl<'p> StackPredictor<'p> {
         builder.problems.extend(open_parameters::note(update, differ));
     }
 
-    /// Predicts a nested stack, and returns whether each of its outputs changes. Returns `None` if the nested
-    /// stack was not read.
-    fn nested_stack(&mut self, resource: &Transition, arguments: &StackArguments) -> Option<OutputChanges> {
+    /// Predicts a nested stack. Returns `None` if it was not read.
+    fn nested_stack(
+        &mut self,
+        resource: &Transition,
+        mut arguments: StackArguments,
+    ) -> Option<StackInterface> {
         let is_disabled = resource.sides().all(|side| side.condition.truth() == Some(false));
         let is_retained = resource.action == Action::Forget && resource.chance == Truth::Yes;
         if is_disabled || is_retained {
@@ -284,10 +316,11 @@ impl<'p> StackPredictor<'p> {
         let old = self.nested_template(OLD, resource.old.as_deref());
         let new = self.nested_template(NEW, if is_destroyed { None } else { resource.new.as_deref() });
         if let (Some(old), Some(new)) = (old, new) {
+            withdraw_doubtful_values(&mut arguments, [old.root(), new.root()]);
             self.path.push(resource.id.clone());
-            let outputs = self.stack(&[old, new], arguments, Some(resource));
+            let interface = self.stack(&[old, new], &arguments, Some(resource));
             self.path.pop();
-            return Some(outputs);
+            return Some(interface);
         }
 
         // The URL of a CDK asset has a content hash. Any other URL can serve a new template.
@@ -340,6 +373,11 @@ fn nested_arguments(
     let [old, new] = passed;
     for name in old.keys_with(new) {
         arguments.changes.insert(name.clone(), differ.differs(old.get(name), new.get(name)));
+    }
+    for (name, value) in old.fields() {
+        if value.scalar().is_some_and(|text| parent.may_be_assumed(text)) {
+            arguments.assumed.insert(name.clone());
+        }
     }
     for (name, value) in new.fields() {
         if let Some(path) = ssm::public_path(&parameters.with_public_paths(value)) {

@@ -28,7 +28,7 @@ pub fn changed_declarations(
         return Vec::new();
     }
 
-    let mut masks = DeclarationMasks::of_templates(templates, &update.parameters.no_echo);
+    let mut masks = DeclarationMasks::of_templates(templates, &update.parameters);
     let may_hide_uses = templates.into_iter().any(transforms::may_hide_uses);
     let mut declarations = Vec::new();
     for (kind, name, sides) in entries {

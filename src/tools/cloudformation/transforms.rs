@@ -23,12 +23,23 @@ pub fn unexpanded(templates: [Cursor; 2], resources: &Transitions, has_transform
     Some(problem.with_subjects("Modules", modules).with_subjects("Transforms", names(templates)))
 }
 
-/// A loop, an included file or a macro can pass any parameter to a password. SAM uses only those that the
-/// template passes to it.
+/// An included file or a macro can pass any parameter to a password. SAM uses only those that the template
+/// passes to it. So do the language extensions, unless they compute a parameter's name.
 pub fn may_hide_uses(template: Cursor) -> bool {
     let declared = Expr::as_written(template.get("Transform"));
-    let is_only_sam = one_or_many(&declared).iter().all(|each| each.scalar() == Some(sam::TRANSFORM));
-    !is_only_sam || calls_macro(template)
+    let hides_uses = |transform: &Expr| match transform.scalar() {
+        Some(sam::TRANSFORM) => false,
+        Some("AWS::LanguageExtensions") => Expr::from_json(template, 0).contains(&computes_names),
+        _ => true,
+    };
+    one_or_many(&declared).iter().any(hides_uses) || calls_macro(template)
+}
+
+/// Recognizes a loop, and a `Ref` or `Fn::Sub` whose text is the result of another call.
+fn computes_names(value: &Expr) -> bool {
+    let texts = ["Ref", "Fn::Sub"].map(|function| one_or_many(value.get(function)).first());
+    texts.iter().flatten().any(|text| text.scalar().is_none())
+        || value.fields().keys().any(|key| key.starts_with("Fn::ForEach"))
 }
 
 fn calls_macro(template: Cursor) -> bool {
