@@ -1,7 +1,12 @@
 // Compares what people paste, which may be only a part of two documents. It is for the CLI and the page, and not public:
 // a provider acts on the verdict of `compare()`, so that reads only whole documents.
 
-import { type EncodedDocument, encoded, rereadableLength } from "../bridge/documents.js";
+import {
+  type EncodedDocument,
+  encoded,
+  type OptionDocuments,
+  rereadableLength,
+} from "../bridge/documents.js";
 import { Handle } from "../bridge/handle.js";
 import { liveValues } from "../bridge/live-values.js";
 import { buffer, call, optionBuffers } from "../bridge/module.js";
@@ -37,10 +42,20 @@ export function compareDiff(diff: EncodedDocument, options: Options): Comparison
   return withObjects(comparisonOf(handle, liveValues(options), options));
 }
 
-/** Like `compare()`, but either document may lack its braces, be abbreviated with `...`, or be escaped. Streams of manifests get `objects`. */
-export function comparePasted(old: EncodedDocument, now: EncodedDocument, options: Options): Comparison {
+/**
+ * Like `compare()`, but either document may lack its braces, be abbreviated with `...`, or be escaped. Streams
+ * of manifests get `objects`. With `mayBeLabeled`, a sole `olds` and a sole `news` are labels instead of keys.
+ * A gate must not allow that.
+ */
+export function comparePasted(
+  old: EncodedDocument,
+  now: EncodedDocument,
+  options: Options,
+  { mayBeLabeled = false } = {},
+): Comparison {
   const [oldText, newText] = [encoded(old, "old"), encoded(now, "new")];
-  const given = checkedOptions(options);
+  const [rules, providerDiff, updateOutputs, remote, others] = checkedOptions(options);
+  const given: OptionDocuments = [rules, providerDiff, updateOutputs, remote, { ...others, mayBeLabeled }];
 
   const read = () =>
     call(({ ComparisonHandle }) =>

@@ -63,7 +63,7 @@ async function reportsOfTwo(
   const options = await pairOptions(request, rules);
   const isGated = request.gate.failOn.length > 0;
   const many = reportsOfMany(old, now, rules, isGated);
-  if (many === undefined) return alone(comparePasted(old, now, options));
+  if (many === undefined) return alone(comparePasted(old, now, options, { mayBeLabeled: !isGated }));
 
   refusePairOptions(request, many.what);
   // A gate prints its own hint.

@@ -22,7 +22,7 @@ export const isDeletedByHelm = (conclusion: Conclusion): boolean => hasReason(co
 /** Whether the old object of a stream was read from a cluster, and so always has keys that New omits. */
 export const hasLiveOld = (conclusion: Conclusion): boolean => hasReason(conclusion, "live-old");
 
-/** The keys that New omits and that are not compared. In a stream, only those that had a written value. */
+/** The keys that New omits and that are not compared, except those that had no value. */
 export function lostKeys(conclusion: Conclusion, coverage: Coverage | undefined): string[] {
   if (coverage === undefined || hasLiveOld(conclusion)) return [];
 

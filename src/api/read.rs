@@ -107,6 +107,7 @@ impl Comparison {
             Ok(pair) if pair.excerpt.notes.is_empty() => {
                 match whole_documents(pair.documents, identical, [false; 2], limits) {
                     Ok(documents) => {
+                        let documents = Documents { may_be_labeled: options.may_be_labeled, ..documents };
                         Comparison::of_pair(with_stream_objects(documents, limits), extra, options)
                     }
                     Err(problem) => Comparison::refused_for(problem),
@@ -128,8 +129,12 @@ impl Comparison {
     fn of_excerpt(pair: ExcerptPair, extra: ExtraInputs, options: Options) -> Comparison {
         let [old, new] = pair.documents.map(Rc::new);
         let objects = (!pair.objects.is_empty()).then(|| Rc::new(pair.objects));
-        let documents =
-            Documents { excerpt: Some(Rc::new(pair.excerpt)), objects, ..Documents::new(old, new) };
+        let documents = Documents {
+            excerpt: Some(Rc::new(pair.excerpt)),
+            objects,
+            may_be_labeled: options.may_be_labeled,
+            ..Documents::new(old, new)
+        };
         Comparison::of_pair(documents, extra, options)
     }
 

@@ -4,15 +4,12 @@ use super::inferred::{ComparedPair, NamedComparison};
 use super::verdict::predictions;
 use crate::diff::decide::{Documents, PairRules};
 use crate::input::objects::{InputObject, PairingObstacle, StreamPart};
-use crate::normalize::is_empty;
 use crate::providers::facts::kubernetes::is_live_object;
 use crate::report::{ExtraInputs, ReviewedPair, is_for_list};
-use crate::schema::{
-    Classification, KeyReason, KeyReasonKind, OldIs, Options, PredictedVerdict, ReasonDetail,
-};
+use crate::schema::{KeyReason, KeyReasonKind, OldIs, Options, PredictedVerdict, ReasonDetail};
 use crate::secrets::SecretTexts;
 use crate::syntax::cursor::Cursor;
-use json_diff::json::{Document, NodeId, NodeKind, quoted};
+use json_diff::json::{Document, quoted};
 use json_diff::kinds::Dialect;
 use std::rc::Rc;
 
@@ -87,21 +84,8 @@ fn object_reasons(object: &ReviewedPair) -> Vec<KeyReason> {
 
     if is_live_object(old) {
         reasons.push(KeyReason::of_resource(KeyReasonKind::LiveOld));
-        return reasons;
-    }
-
-    let reviewed = object.resource();
-    for (_, context) in reviewed.decision().contexts(|site| site.classification == Classification::Computed) {
-        if !context.old.is_some_and(|node| has_value(context.documents.old, node)) {
-            reasons.push(KeyReason::at(&context.path(), KeyReasonKind::EmptyKey));
-        }
     }
     reasons
-}
-
-/// `0` and `false` are values, but `{"limits": {}}` has none.
-fn has_value(document: &Document, root: NodeId) -> bool {
-    document.descendants(root).any(|node| document.kind(node) != NodeKind::Map && !is_empty(document, node))
 }
 
 /// Paired objects are compared one by one, unless the rules or options refer to the whole list.

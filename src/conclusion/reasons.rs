@@ -8,13 +8,12 @@ use super::manifest::{is_replaced_by_rule, manifest_reasons};
 use super::observations::observations;
 use super::revision::is_new_revision;
 use crate::diff::decide::SiteContext;
-use crate::normalize::StringSyntax;
-use crate::normalize::quantity_in_base_units;
+use crate::normalize::{StringSyntax, is_empty, quantity_in_base_units};
 use crate::providers::facts::{AppliedFacts, kubernetes};
 use crate::rules::Cost;
-use crate::schema::{Action, KeyReason, KeyReasonKind, Prediction, ReasonDetail};
+use crate::schema::{Action, Classification, KeyReason, KeyReasonKind, Prediction, ReasonDetail};
 use crate::syntax::cursor::Cursor;
-use json_diff::json::{NodeId, NodeKind};
+use json_diff::json::{Document, NodeId, NodeKind};
 use std::cmp::Ordering;
 
 pub fn reasons(differences: &PairDifferences, expected: &Prediction) -> Vec<KeyReason> {
@@ -79,7 +78,19 @@ fn fact_reasons(differences: &PairDifferences, facts: &AppliedFacts) -> Vec<KeyR
     for each in &differences.all {
         add_key_facts(&mut reasons, each, facts);
     }
+
+    let decision = differences.reviewed.decision();
+    for (_, context) in decision.contexts(|site| site.classification == Classification::Computed) {
+        if !context.old.is_some_and(|node| has_value(context.documents.old, node)) {
+            reasons.push(KeyReason::at(&context.path(), KeyReasonKind::EmptyKey));
+        }
+    }
     reasons
+}
+
+/// `0` and `false` are values, but `{"limits": {}}` has none.
+fn has_value(document: &Document, root: NodeId) -> bool {
+    document.descendants(root).any(|node| document.kind(node) != NodeKind::Map && !is_empty(document, node))
 }
 
 fn add_key_facts(reasons: &mut Vec<KeyReason>, difference: &PairDifference, facts: &AppliedFacts) {

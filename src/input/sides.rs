@@ -11,7 +11,8 @@ use serde::Serialize;
 
 /// The keys of the old and the new side: in a custom resource event, in a generic change, in a Pulumi provider's request, and in a
 /// tool's own list.
-const SIDE_KEYS: [[&str; 2]; 4] = [EVENT_KEYS, ["before", "after"], ["olds", "news"], ENTRY_KEYS];
+const SIDE_KEYS: [[&str; 2]; 4] = [EVENT_KEYS, ["before", "after"], REQUEST_KEYS, ENTRY_KEYS];
+pub(super) const REQUEST_KEYS: [&str; 2] = ["olds", "news"];
 const ENTRY_KEYS: [&str; 2] = ["old", "new"];
 const EVENT_KEYS: [&str; 2] = ["OldResourceProperties", "ResourceProperties"];
 

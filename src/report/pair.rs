@@ -21,7 +21,7 @@ use crate::providers::facts::{
 use crate::report::diagnostics::provider_answers::ProviderAnswers;
 use crate::report::diagnostics::remote_diagnostics;
 use crate::report::diagnostics::rule_usage::RuleUsage;
-use crate::rules::{Rule, Rules, Scope, Term, Word, WrittenRule};
+use crate::rules::{Cost, Rule, Rules, Scope, Term, Word, WrittenRule};
 use crate::schema::{Action, Certainty, Coverage, Diagnostic, Input, OldIs, Options, Resource};
 use crate::secrets::StateSecret;
 use json_diff::diagnostic::{Code, Problem, Span};
@@ -195,11 +195,16 @@ impl ReviewedPair {
         &self.aligned
     }
 
-    /// Whether the user's rules or options declare which keys force replacement. If no type is stated, at least one
-    /// such rule must match a key, because the rules may have been written for another resource.
+    /// Whether the user's rules or options declare which keys force replacement.
     pub fn has_cost_rules(&self) -> bool {
+        self.has_rules_from(Cost::Mutable)
+    }
+
+    /// Whether the user's rules or options give a key at least this cost. If no type is stated, at least one
+    /// such rule must match a key, because the rules may have been written for another resource.
+    pub fn has_rules_from(&self, lowest: Cost) -> bool {
         let decision = self.resource.decision();
-        if !decision.has_cost_rules() {
+        if !decision.has_rules_from(lowest) {
             return false;
         }
 
@@ -209,9 +214,7 @@ impl ReviewedPair {
             return true;
         }
 
-        let is_cost = |rule: &&Rc<Rule>| {
-            rule.source.is_none() && rule.words.iter().any(|term| term.word.cost().is_some())
-        };
+        let is_cost = |rule: &&Rc<Rule>| rule.is_users_cost_from(lowest);
         let unused = RuleUsage::new(&decision.differences, &self.resource.documents.new).unused;
         decision.differences.rules().rules().iter().filter(is_cost).count()
             > unused.iter().filter(is_cost).count()
@@ -381,6 +384,10 @@ fn align_inputs(
 
     // Extra inputs refer to the original paths, which alignment would move.
     let may_align = lists == ListMode::Shifts && !inputs.identical && is_at_top_level(inputs);
+    if may_align && inputs.may_be_labeled {
+        aligned.remove_labels(rules, options);
+    }
+
     let facts = options
         .facts
         .as_ref()

@@ -30,6 +30,11 @@ pub enum Cost {
     Immutable,
 }
 
+impl Cost {
+    /// This cost and the higher ones can force replacement.
+    pub const LOWEST_FORCING: Cost = Cost::IncreaseOnly;
+}
+
 /// Which values to compare.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scope {

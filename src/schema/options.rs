@@ -74,6 +74,8 @@ pub struct Options {
     pub limits: LimitOptions,
     /// Whether the remote document is a serialized live object rather than text.
     pub remote_is_object: bool,
+    /// Whether two pasted documents may keep the labels `olds` and `news`. A gate must not allow that.
+    pub may_be_labeled: bool,
     /// The source of provider facts. Without one, none apply.
     #[serde(skip)]
     pub facts: Option<FactLookup>,

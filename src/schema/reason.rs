@@ -162,7 +162,7 @@ words! { (test)
         HelmDeletes = "helm-deletes",
         /// The old object of a stream was read from a cluster. The path is empty.
         LiveOld = "live-old",
-        /// A key of a stream's object is not compared, and has no value in Old.
+        /// A key that New omits is not compared, and has no value in Old.
         EmptyKey = "empty-key",
         /// Only the user's rules replace this object of a stream, and the API server does not know them. The
         /// path is empty.
@@ -170,5 +170,8 @@ words! { (test)
         /// A value differs inside this string, at the path of a rule that forces replacement. The detail has
         /// the keywords that would parse the string, separated by a space.
         RuleInString = "rule-in-string",
+        /// An update rests on this key, whose cost neither a rule nor a fact gives. None of the user's rules
+        /// can force replacement, so they may be incomplete.
+        AssumedMutable = "assumed-mutable",
     }
 }

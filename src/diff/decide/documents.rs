@@ -16,6 +16,8 @@ pub struct Documents {
     pub identical: bool,
     /// Whether the old and the new document are live objects. An object is one resource, whatever its keys are.
     pub are_objects: [bool; 2],
+    /// Whether a sole `olds` and a sole `news` may be labels instead of keys.
+    pub may_be_labeled: bool,
     /// An update's outputs.
     pub update_outputs: Option<Rc<Document>>,
     /// `None` if the input has all values.
@@ -36,6 +38,7 @@ impl Documents {
             new,
             identical: false,
             are_objects: [false; 2],
+            may_be_labeled: false,
             update_outputs: None,
             gaps: None,
             excerpt: None,

@@ -2,6 +2,7 @@
 //!
 //! Each step edits the JSON and keeps a source map, so positions still refer to the input. The new document keeps its spelling.
 
+mod labels;
 mod nested;
 mod spellings;
 mod string_data;
@@ -34,7 +35,10 @@ pub struct AlignedPair {
     pub documents: [Rc<Document>; 2],
     /// The type that the inputs state, or else the header of their diff.
     pub stated: Option<StatedType>,
-    /// The paths that have moved, in order.
+    /// The labels around the old and the new document. Empty unless they were removed. A provider never gets
+    /// them, so they are no part of `old_root` and `new_root`, which generated code unwraps.
+    labels: [Path; 2],
+    /// The paths that have moved after that, in order.
     moves: Vec<(Path, Path)>,
     /// The member of the old input that takes its place. Empty unless it was unwrapped.
     pub old_root: Path,
@@ -60,6 +64,7 @@ impl AlignedPair {
         AlignedPair {
             documents,
             stated: None,
+            labels: [Path::default(), Path::default()],
             moves: Vec::new(),
             old_root: Path::default(),
             new_root: Path::default(),
@@ -148,7 +153,9 @@ impl AlignedPair {
     /// Translates a pattern for the inputs to the aligned documents. Returns only the patterns that differ from it.
     pub fn moved(&self, pattern: &Path) -> Vec<Path> {
         let mut patterns = vec![pattern.clone()];
-        for (from, to) in &self.moves {
+        let top = Path::default();
+        let unlabeled = self.labels.iter().filter(|label| !label.0.is_empty()).map(|label| (label, &top));
+        for (from, to) in unlabeled.chain(self.moves.iter().map(|(from, to)| (from, to))) {
             let moved: Vec<Path> =
                 patterns.iter().filter_map(|pattern| after_move(pattern, from, to)).collect();
             for pattern in moved {
@@ -163,7 +170,8 @@ impl AlignedPair {
     /// The path in the new input for a path of the aligned documents.
     pub fn path_in_new(&self, path: &Path) -> Path {
         let is_outer = path.name().is_some_and(|name| self.outer_keys.iter().any(|key| key == name));
-        if is_outer { path.clone() } else { Path([&self.new_root.0[..], &path.0].concat()) }
+        let root: &[Step] = if is_outer { &[] } else { &self.new_root.0 };
+        Path([&self.labels[NEW].0[..], root, &path.0].concat())
     }
 
     fn roots(&self) -> [Cursor<'_>; 2] {

@@ -101,7 +101,7 @@ export function analyze(
     !areYamlDocuments(old, now) && [old, now].sort((a, b) => a.length - b.length).every(isPlanInput);
   return (
     (arePlans && analyzePlans(review(old, options), review(now, options))) || {
-      report: comparePasted(old, now, pairOptions(settings)),
+      report: comparePasted(old, now, pairOptions(settings), { mayBeLabeled: true }),
     }
   );
 }
