@@ -1,5 +1,5 @@
 // The laws of the controls: each works when it is used first, gives the result of a fresh element, and can be
-// undone.
+// undone. Trying a remedy changes no generated code.
 /** @module-tag browser */
 
 import { expect, test } from "vitest";
@@ -82,6 +82,47 @@ test.each(Object.entries(CONTROLS).map(([name, use], seed) => ({ name, use, seed
     expect(await result()).toEqual(after.result);
   },
 );
+
+/** The code, its forecast and the rule file. */
+async function generated(): Promise<string[]> {
+  const texts = [];
+  for (const kind of ["typescript", "python", "rules"]) {
+    await shown.openExport(kind);
+    texts.push(await shown.exportedText(), ...(await page.locator("#export .result").allInnerTexts()));
+    await page.keyboard.press("Escape");
+  }
+  return texts;
+}
+
+test.each([0, 1])("trying a remedy changes no generated code, with seed %i", async (seed) => {
+  const answer = () => shown.after(() => shown.mutability("lanes").selectOption("immutable"));
+  const tryRemedy = () => shown.after(() => click(/^Try /));
+
+  await pasteIntoFreshPage(documents(seed));
+  const unanswered = await generated();
+  await answer();
+  const answered = await generated();
+  await tryRemedy();
+  expect(await generated()).toEqual(answered);
+
+  await pasteIntoFreshPage(documents(seed));
+  await tryRemedy();
+  expect(await generated()).toEqual(unanswered);
+  await shown.showOtherKeys();
+  await answer();
+  expect(await generated()).toEqual(answered);
+});
+
+test("an edit after a remedy does change the generated code", async () => {
+  await site.page();
+  await shown.compare('{"lanes": "3", "depth": 1}', '{"lanes": 3, "depth": 1}');
+  await shown.after(() => click(/^Try /));
+  await shown.after(() => shown.fill("new", '{"lanes": "3", "depth": "1"}'));
+
+  await shown.openExport("rules");
+  expect(Object.keys(JSON.parse(await shown.exportedText())["*"])).toEqual(["depth"]);
+  await page.keyboard.press("Escape");
+});
 
 test("On change parses the string that its path is in", async () => {
   await site.page();

@@ -96,9 +96,10 @@ const METHODS = {
     return { detail, rules: rulesFor(detail) };
   },
   ...documentQueries(() => current().presenter.document),
-  export: (kind: ExportKind, withSuggestions = false) =>
-    exportedText(current().export(kind, withSuggestions)),
-  forecast: (withSuggestions: boolean) => current().forecast(withSuggestions),
+  export: (kind: ExportKind, withSuggestions = false, otherNew?: string) =>
+    withNew(otherNew, (session) => exportedText(session.export(kind, withSuggestions))),
+  forecast: (withSuggestions: boolean, otherNew?: string) =>
+    withNew(otherNew, (session) => session.forecast(withSuggestions)),
   correctedNew(): Blob {
     const { report } = current();
     const text = isPlan(report) ? null : report.correctedNew();
@@ -114,6 +115,19 @@ const METHODS = {
 function current(): Session {
   if (session === undefined) throw new Error("no report is loaded");
   return session;
+}
+
+/** Queries the current session, or one with the same settings and another text as New. */
+function withNew<Answer>(text: string | undefined, query: (session: Session) => Answer): Answer {
+  if (text === undefined || !("old" in documents)) return query(current());
+
+  const settings = { ...current().settings, reveal: [] };
+  const other = new Session(analyze({ old: documents.old, new: text }, settings).report, settings);
+  try {
+    return query(other);
+  } finally {
+    other.dispose();
+  }
 }
 
 function closeSession(): void {

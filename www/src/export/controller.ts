@@ -33,6 +33,8 @@ export interface Dialog {
   withSuggestions: boolean;
   /** Undefined while it is being generated; null if there is no result. */
   preview?: ExportedText | null;
+  /** Whether it is generated from New as it was before a remedy was tried. */
+  isFromUntried: boolean;
   /** Only for code. */
   forecast?: Forecast | undefined;
   status?: string;
@@ -42,7 +44,11 @@ export class ExportController {
   /** Set while the dialog is open. */
   dialog: Dialog | undefined;
 
-  constructor(private readonly context: Context) {}
+  /** `untriedNew` gives New as it was before a remedy was tried, if one was. */
+  constructor(
+    private readonly context: Context,
+    private readonly untriedNew: () => string | undefined,
+  ) {}
 
   get kinds(): readonly ExportKind[] {
     const { isSaved, result } = this.context.analysis;
@@ -55,7 +61,11 @@ export class ExportController {
   async show(kind: ExportKind, withSuggestions = this.kinds.includes("typescript")): Promise<void> {
     const { host, analysis, navigation } = this.context;
     const isNewKind = kind !== this.dialog?.kind;
-    const dialog: Dialog = { kind, withSuggestions };
+    const dialog: Dialog = {
+      kind,
+      withSuggestions,
+      isFromUntried: withSuggestions && this.#newFor(kind) !== undefined,
+    };
     this.dialog = dialog;
     const element = await navigation.find<HTMLDialogElement>("#export");
     if (element?.open === false) element.showModal();
@@ -63,7 +73,9 @@ export class ExportController {
 
     const preview = await this.#generate(kind, withSuggestions).catch(() => null);
     if (preview !== null && (kind === "typescript" || kind === "python")) {
-      dialog.forecast = await analysis.query("forecast", withSuggestions).catch(() => undefined);
+      dialog.forecast = await analysis
+        .query("forecast", withSuggestions, this.#newFor(kind))
+        .catch(() => undefined);
     }
     dialog.preview = preview;
     host.requestUpdate();
@@ -106,6 +118,11 @@ export class ExportController {
 
   async #generate(kind: ExportKind, withSuggestions: boolean): Promise<ExportedText> {
     if (!this.context.analysis.isCurrent) throw new Canceled();
-    return this.context.analysis.query("export", kind, withSuggestions);
+    return this.context.analysis.query("export", kind, withSuggestions, this.#newFor(kind));
+  }
+
+  /** A remedy erases the mismatches that code and rules must handle. A report describes the documents as shown. */
+  #newFor(kind: ExportKind): string | undefined {
+    return kind === "markdown" || kind === "report" ? undefined : this.untriedNew();
   }
 }
