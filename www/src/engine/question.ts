@@ -23,11 +23,15 @@ export function questionKeys(report: Comparison, settings: Settings): QuestionKe
   const paths = [...skipped].flatMap((path) => [path, withWildcards(path)]);
   const { section } = parseRules(settings.rules, { type: settings.type ?? "", address: null });
   const rules = filterKeywords(settings.rules, section, paths, onlyMasks);
+
+  // Once the keys count as removed, an inferred type skips those that it computes. That is no answer.
+  const byType = new Set(settings.oldIs === "inputs" ? report.conclusion.inferred?.unset : []);
   const keysOf = (comparison: Comparison) =>
-    openKeyViews(comparison, {}).map((key) => ({
-      ...key,
-      isComputed: key.paths.every((path) => skipped.has(path)),
-    }));
+    openKeyViews(comparison, {}).map((key) => {
+      const isSkipped = key.paths.every((path) => skipped.has(path));
+      const isComputedByType = isSkipped && key.paths.some((path) => byType.has(path));
+      return { ...key, isComputed: isSkipped && !isComputedByType, isComputedByType };
+    });
 
   const hasAnswers = rules !== settings.rules || settings.oldIs !== undefined;
   if (!hasAnswers) return keysOf(report);

@@ -30,9 +30,10 @@ function hidesOtherMarks(list: Row, rows: readonly Row[]): boolean {
   return rows.some((row) => !row.isOrderOnly && covers(list.owner, row.path));
 }
 
-export function questionMarks({ pattern, ranges, isComputed }: QuestionKey): Mark[] {
+export function questionMarks({ pattern, ranges, isComputed, isComputedByType }: QuestionKey): Mark[] {
+  const isSkipped = isComputed || isComputedByType;
   // They are gray, so that the edit stands out.
-  const tone = `ignored ${isComputed ? "is-skipped" : "is-undecided"}`;
-  const title = `${pattern}: ${isComputed ? "Set by the service" : "Only in Old"}`;
+  const tone = `ignored ${isSkipped ? "is-skipped" : "is-undecided"}`;
+  const title = `${pattern}: ${isSkipped ? "Set by the service" : "Only in Old"}`;
   return ranges.map((range) => ({ path: pattern, tone, isLinked: false, range, title }));
 }
