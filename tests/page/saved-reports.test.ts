@@ -193,7 +193,7 @@ describe("an invalid report", () => {
     });
     await show(report);
     expect(await shown.page.locator("img").count()).toBe(0);
-    expect(await texts(".message")).toContain(markup);
+    expect(await texts(".path")).toContain(markup);
   });
 });
 
