@@ -60,7 +60,7 @@ export class TypeField {
       <div>
         <input id="type" role="combobox" aria-autocomplete="list" aria-controls="types" aria-expanded=${options.length > 0}
           aria-activedescendant=${options[this.#active] ? `type-${this.#active}` : nothing} aria-describedby="type-hint"
-          placeholder=${stated || "aws_db_instance, AWS::RDS::DBInstance…"} .value=${host.type}
+          placeholder=${stated || "Optional, such as aws_db_instance"} .value=${host.type}
           spellcheck="false" autocomplete="off" autocapitalize="off" data-gramm="false" @keydown=${onKey}
           @input=${(event: Event) => choose(inputValue(event).trimStart(), true)} 
           @focus=${() => this.#onFocus(true)} @blur=${() => this.#onFocus(false)}>
