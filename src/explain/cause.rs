@@ -99,9 +99,10 @@ const PROVIDER: &str = "::pulumi:providers:";
 
 /// The path of the internal metadata that contains a difference: a key that starts with `__`, or a provider URN.
 pub fn bookkeeping(context: &SiteContext) -> Option<Path> {
-    if context.has_key(&is_record) {
+    if context.has_key(&is_bookkeeping_key) {
         let Path(mut steps) = context.path();
-        let record = steps.iter().position(|step| matches!(step, Step::Key(key) if is_record(key)))?;
+        let record =
+            steps.iter().position(|step| matches!(step, Step::Key(key) if is_bookkeeping_key(key)))?;
         steps.truncate(record + 1);
         return Some(Path(steps));
     }
@@ -113,7 +114,7 @@ pub fn bookkeeping(context: &SiteContext) -> Option<Path> {
     are_providers.then(|| context.path())
 }
 
-fn is_record(key: &str) -> bool {
+fn is_bookkeeping_key(key: &str) -> bool {
     key.starts_with(BOOKKEEPING)
 }
 

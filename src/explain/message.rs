@@ -9,6 +9,7 @@ use super::quoted::value_names;
 use super::{invisible, layout};
 use crate::diff::compare::ListAlignment;
 use crate::diff::decide::SiteContext;
+use crate::model::engine_keys::PROVIDER_CODE;
 use crate::rules::{Cost, EqualityWord, Term};
 use crate::schema::{Action, Cause, Classification, Grade, OldIs, ReallyChanges, SettledBy, ShownValue};
 use json_diff::json::{Document, NodeId};
@@ -168,7 +169,7 @@ impl<'a> MessageFacts<'a> {
                 self.characters()
             )),
             Cause::Reference => self.values(", an object and its ID."),
-            Cause::Bookkeeping if self.path.starts_with(CODE) => {
+            Cause::Bookkeeping if self.path.starts_with(PROVIDER_CODE) => {
                 self.values(", the dynamic provider's serialized code.")
             }
             Cause::Bookkeeping => self.values(", the tool's internal metadata."),
@@ -424,9 +425,6 @@ pub fn replace_reason(context: &SiteContext, is_stated: bool) -> String {
     };
     format!(" Forces replacement: {reason}.")
 }
-
-/// The property that holds the code of a dynamic provider.
-const CODE: &str = "__provider";
 
 /// How to describe two values that a normalizer equates.
 const NOUNS: [(EqualityWord, &str); 23] = [

@@ -2,7 +2,8 @@
 
 use crate::advice::situation::{Advice, Situation};
 use crate::advice::subject::{Subject, properties_at};
-use crate::model::{ATTRIBUTES, ConfigSyntax};
+use crate::model::ConfigSyntax;
+use crate::model::engine_keys::PROVIDER_CODE;
 use crate::plan::respelled_keys;
 use crate::schema::{AddressMove, Grade};
 use json_diff::path::Path;
@@ -18,7 +19,7 @@ pub fn respelled(subject: &Subject) -> Option<Advice> {
 /// Only the serialized code of a dynamic provider is updated.
 pub fn provider_code(subject: &Subject) -> Option<Advice> {
     let paths = updated_paths(subject)?;
-    matches!(paths[..], [path] if path.first_name() == ATTRIBUTES.provider_code)
+    matches!(paths[..], [path] if path.first_name() == PROVIDER_CODE)
         .then(|| subject.advice(Situation::ProviderCode {}))
 }
 

@@ -1,6 +1,6 @@
 //! Computes canonical forms. Values with identical canonical bytes are equal under the applicable rules.
 
-use super::scope::is_record;
+use crate::model::engine_keys::is_record;
 use crate::normalize::{self, NormalValue};
 use crate::rules::{EqualityWord, RuleState, Rules, Term, Word, has_equality};
 use json_diff::json::{self, Decimal, Document, NodeId, NodeKind};

@@ -17,17 +17,6 @@ pub enum Exclusion {
     Shown,
 }
 
-/// The key under which Pulumi lists an object's provider defaults.
-pub const DEFAULTS: &str = "__defaults";
-
-/// Keys of Pulumi's internal metadata.
-const RECORDS: [&str; 2] = [DEFAULTS, "__internal"];
-
-/// Whether a key is Pulumi metadata, which providers do not compare.
-pub fn is_record(key: &str) -> bool {
-    RECORDS.contains(&key)
-}
-
 /// Whether scope keywords exclude a site.
 #[inline]
 pub fn exclusion(

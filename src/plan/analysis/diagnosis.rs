@@ -2,6 +2,7 @@
 
 use super::analyzed::Diagnosis;
 use super::generated_names::{differ_in_suffix, differ_in_timestamp};
+use crate::model::engine_keys::DEFAULTS;
 use crate::model::{ATTRIBUTES, ResourceChange, ResourceSide, Truth};
 use crate::plan::values::known::KnownValue;
 use crate::providers::quirks::{AttributeFact, ResourceKnowledge, attribute_names};
@@ -289,7 +290,7 @@ impl Diagnoser<'_> {
             return false;
         }
         let Some(written) = &self.change.written else {
-            let defaults = Path([parent, &[Step::Key("__defaults".to_owned())]].concat()).find(new);
+            let defaults = Path([parent, &[Step::Key(DEFAULTS.to_owned())]].concat()).find(new);
             return defaults.is_some_and(|names| KnownValue::at(new, names).has(name));
         };
         !written.properties.is_empty()

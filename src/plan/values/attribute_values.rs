@@ -2,6 +2,7 @@
 
 use super::computed::{is_computed_block, is_derived};
 use super::ip_addresses::has_ip_address;
+use crate::model::engine_keys::is_engine_key_in_state;
 use crate::model::{ATTRIBUTES, ChangeValues, ResourceChange, Section};
 use crate::normalize::is_empty;
 use crate::plan::ReviewedPlan;
@@ -20,9 +21,6 @@ use json_diff::pulumi_value;
 
 /// A value at this depth is listed whole, which bounds the length of paths.
 const MAX_DEPTH: usize = 16;
-
-/// Keys that Pulumi adds for its own use. One of them holds the serialized code of a dynamic provider.
-const ENGINE_KEYS: [&str; 4] = ["__defaults", "__internal", "__meta", "__provider"];
 
 impl ReviewedPlan {
     /// The attributes that are not null, in input order. Lists of scalars are one value. These are for
@@ -151,8 +149,7 @@ impl ValueLister<'_> {
     }
 
     fn push(&mut self, node: NodeId, path: &Path, kind: NameKind) {
-        let is_engine_key =
-            |step: &Step| matches!(step, Step::Key(key) if ENGINE_KEYS.contains(&key.as_str()));
+        let is_engine_key = |step: &Step| matches!(step, Step::Key(key) if is_engine_key_in_state(key));
         if !self.change.tool.plans_state && path.0.iter().any(is_engine_key) {
             return;
         }

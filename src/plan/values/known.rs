@@ -1,6 +1,7 @@
 //! Extracts the known values by which objects are recognized.
 
 use crate::model::ATTRIBUTES;
+use crate::model::engine_keys::DEFAULTS;
 use crate::syntax::embedded::holds_json;
 use indexmap::IndexMap;
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
@@ -77,8 +78,8 @@ impl Values {
 
 /// Returns a test for the properties of an object that a Pulumi provider filled in.
 fn default_test(document: &Document, object: NodeId) -> impl Fn(&str) -> bool {
-    let defaults = document.member(object, "__defaults").map(|names| KnownValue::at(document, names));
-    move |name| name == "__defaults" || defaults.as_ref().is_some_and(|names| names.has(name))
+    let defaults = document.member(object, DEFAULTS).map(|names| KnownValue::at(document, names));
+    move |name| name == DEFAULTS || defaults.as_ref().is_some_and(|names| names.has(name))
 }
 
 /// A value's known parts.

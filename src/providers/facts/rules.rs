@@ -8,6 +8,7 @@ use super::ecs::container_normalizer;
 use super::exceptions::{default_in, is_forced_by_sibling, is_reset_if_omitted};
 use super::google::provider_normalizer;
 use super::table::{AbsentRules, Attribute, Trait, TypeFacts};
+use crate::model::engine_keys::DEFAULTS;
 use crate::providers::quirks::may_hold_json;
 use crate::rules::{Cost, EqualityWord, Rule, STEPS, Scope, Term, Word};
 use crate::schema::PairTool;
@@ -17,7 +18,6 @@ use json_diff::path::{Path, Step};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-const PULUMI_DEFAULTS: &str = "__defaults";
 const ZERO_VALUES: &str = r#""", false, 0"#;
 
 #[derive(Default)]
@@ -73,9 +73,9 @@ impl RuleWriter<'_> {
     /// Writes the rules for the children of a block. `values` are the block's occurrences in the documents.
     fn block(&mut self, block: &Attribute, steps: &[Step], values: &[Cursor]) {
         let members = members(values);
-        if self.facts.is_bridged && members.contains_key(PULUMI_DEFAULTS) {
+        if self.facts.is_bridged && members.contains_key(DEFAULTS) {
             let words = vec![term(Word::Scope(Scope::Computed)), term(Word::Scope(Scope::WriteOnly))];
-            self.add(below(steps, Step::Key(PULUMI_DEFAULTS.to_owned())), words);
+            self.add(below(steps, Step::Key(DEFAULTS.to_owned())), words);
         }
 
         let found: Vec<_> =
@@ -124,7 +124,7 @@ impl RuleWriter<'_> {
 
     /// Whether `blocks` may change the rules for an absent attribute. This must cover each use of them in [`Self::attribute`].
     fn depends_on_siblings(&self, attribute: &Attribute, blocks: &[Cursor]) -> bool {
-        let may_be_defaulted = self.facts.is_bridged && blocks.iter().any(|block| block.has(PULUMI_DEFAULTS));
+        let may_be_defaulted = self.facts.is_bridged && blocks.iter().any(|block| block.has(DEFAULTS));
         may_be_defaulted
             || default_in(self.facts, attribute, blocks) != default_in(self.facts, attribute, &[])
             || is_forced_by_sibling(attribute, blocks, self.old)
@@ -290,7 +290,7 @@ impl RuleWriter<'_> {
 
         let Some(Step::Key(key)) = steps.last() else { return false };
         let mut old = blocks.iter().filter(|block| block.is_in(self.old) && block.has(key)).peekable();
-        old.peek().is_some() && old.all(|block| block.texts(PULUMI_DEFAULTS).contains(key))
+        old.peek().is_some() && old.all(|block| block.texts(DEFAULTS).contains(key))
     }
 
     /// The keywords that say what omitting the attribute means.

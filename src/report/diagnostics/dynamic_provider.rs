@@ -2,15 +2,13 @@
 //! `sdk/python/lib/pulumi/dynamic`, `sdk/nodejs/dynamic`).
 
 use crate::diff::decide::{Documents, ResourceDecision, SiteContext, SiteDecision};
+use crate::model::engine_keys::PROVIDER_CODE;
 use crate::schema::OldIs;
 use crate::tools::pulumi::engine::{DiffChanges, DiffResponse, Language};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::kinds::ChangeKind;
 use json_diff::pulumi_value::{self, Scalar};
-
-/// The property that holds a dynamic provider's own code.
-const CODE: &str = "__provider";
 
 /// Reports values altered on the way to user code.
 pub fn value_problems(language: Language, decision: &ResourceDecision) -> Vec<Problem> {
@@ -72,7 +70,7 @@ pub fn response_problems(
     }
 
     let is_code_changed =
-        decision.properties(SiteDecision::has_effect).iter().any(|property| property == CODE);
+        decision.properties(SiteDecision::has_effect).iter().any(|property| property == PROVIDER_CODE);
     match response.result.changes {
         DiffChanges::None if is_code_changed => report(
             Code::ProviderCodeStale,
