@@ -5,6 +5,7 @@ import { type Difference, diagnosisOf, listedIn } from "../model/differences.js"
 import { isCleared, isTypeMismatch } from "../model/labels.js";
 import type { ComparedResource } from "../model/report.js";
 import { groupBy } from "../text/collections.js";
+import { ancestorsOf, firstSegments } from "../text/path-syntax.js";
 
 /** `differences` are those that the tool sees. */
 export function derivedFix(resource: ComparedResource, differences: readonly Difference[]): PairFix | null {
@@ -68,23 +69,18 @@ const isKeyed = (step: PathStep): boolean => typeof step === "object";
 /** Returns a function that gives the path to edit for a difference: its own, or that of an enclosing value that must be copied whole. */
 function hostFinder(differences: readonly Difference[]): (difference: Difference) => string {
   const hosts = new Set(differences.flatMap((difference) => hostOf(difference) ?? []));
-  return ({ path }) => {
-    const ancestors = [...path.matchAll(/[.[]/g)].map(({ index }) => path.slice(0, index));
-    return ancestors.find((ancestor) => hosts.has(ancestor)) ?? path;
-  };
+  return ({ path }) => ["", ...ancestorsOf(path)].find((ancestor) => hosts.has(ancestor)) ?? path;
 }
 
 /** Paths inside a rematched value or a resized list do not mean the same in both documents. */
 function hostOf(difference: Difference): string | undefined {
   const { path, finding } = difference;
-  if (isRematched(difference)) return FIRST_STEP.exec(path)?.[0] ?? "";
+  if (isRematched(difference)) return firstSegments(path, 1);
   if (finding?.class === "spurious") return path;
   const isElement =
     finding !== undefined && finding.kind !== "update" && typeof finding.steps.at(-1) === "number";
-  return isElement ? path.slice(0, path.lastIndexOf("[")) : undefined;
+  return isElement ? firstSegments(path, -1) : undefined;
 }
-
-const FIRST_STEP = /^(?:\["(?:[^"\\]|\\.)*"\]|\[\d+\]|[^.[]+)/;
 
 function editOf(path: string, parts: readonly Difference[]): Pick<PairEdit, "kind" | "type" | "value"> {
   const [only] = parts;

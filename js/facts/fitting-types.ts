@@ -21,7 +21,7 @@ const MIN_KEYS = 3;
 /** Keys that fit more types than this say nothing about any of them. */
 const MAX_TYPES = 12;
 
-/** Any resource can have these, whatever its schema is. */
+/** Any resource can have these, whatever its schema is. `__provider` is not among them, because a dynamic resource has no type to infer. */
 const META_KEY = /^(?:id|timeouts|lifecycle|depends_on|count|for_each|__defaults|__meta)$/;
 
 /** Any provider's resource has these, so they are no reason to mask another type's secrets. */

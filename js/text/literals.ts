@@ -1,5 +1,6 @@
 // Writes JSON values as literals of each tool's language. Input is always escaped, never emitted as code.
 
+import { RECORD_KEYS } from "./engine-keys.js";
 import { type JsonTree, jsonTree, tokenize } from "./json-tree.js";
 import { INVISIBLE } from "./strings.js";
 
@@ -18,8 +19,6 @@ export interface Syntax {
   /** The function that encodes a value as JSON without spaces, and with sorted keys. */
   encoder?: string;
 }
-
-export const PULUMI_KEYS = ["__defaults", "__internal"];
 
 /** Quotes a string with escapes common to all languages, including for invisible and bidirectional characters. */
 function quoted(text: string, long = longEscape): string {
@@ -67,7 +66,7 @@ export const TYPESCRIPT: Syntax = {
   assigns: ": ",
   words: {},
   ends: ",",
-  ownKeys: PULUMI_KEYS,
+  ownKeys: RECORD_KEYS,
 };
 
 export const pythonText = (text: string) => quoted(text);
@@ -78,7 +77,7 @@ export const PYTHON: Syntax = {
   assigns: ": ",
   words: { true: "True", false: "False", null: "None" },
   ends: ",",
-  ownKeys: PULUMI_KEYS,
+  ownKeys: RECORD_KEYS,
 };
 
 /** JSON is YAML. */

@@ -14,6 +14,12 @@ export const segmentsOf = (path: string): string[] => path.match(SEGMENT) ?? [];
 export const firstSegments = (path: string, count: number): string =>
   segmentsOf(path).slice(0, count).join("");
 
+/** For `a.b[0]`, returns `a` and `a.b`. */
+export function ancestorsOf(path: string): string[] {
+  const starts = Array.from(path.matchAll(SEGMENT), ({ index }) => index);
+  return starts.slice(1).map((end) => path.slice(0, end));
+}
+
 /** Captures the key and the value of one `key=value` in a list selector. Either may be quoted. */
 export const SELECTOR_MEMBER = /* @__PURE__ */ new RegExp(
   `(${STRING}|[^"=, ][^"=,]*)=(${STRING}|[^,]*)`,
@@ -29,6 +35,10 @@ export const isElementSegment = (segment: string): boolean =>
 
 export const endsInElement = (path: string): boolean => isElementSegment(segmentsOf(path).at(-1) ?? "");
 
+/** Whether a path's last key is one of some names that need no quotes. */
+export const endsInKey = (path: string, names: readonly string[]): boolean =>
+  names.some((name) => path === name || path.endsWith(`.${name}`));
+
 /** Selects every element where a path selects one: `listeners[*].port`. */
 export const withWildcards = (path: string): string =>
   segmentsOf(path)
@@ -39,9 +49,8 @@ export const withWildcards = (path: string): string =>
 export const hasHiddenParent = (path: string): boolean =>
   segmentsOf(path).some((segment) => segment === "…" || segment === ".…");
 
-/** Returns a test for whether a path is one of these, or below one. */
+/** Like `covers`, for many outer paths at once: returns a test for whether a path is one of them, or below one. */
 export function coveredBy(paths: readonly string[]): (path: string) => boolean {
-  const outer = new Set(paths.map((path) => segmentsOf(path).join("\0")));
-  return (path) =>
-    outer.has("") || segmentsOf(path).some((_, last, all) => outer.has(all.slice(0, last + 1).join("\0")));
+  const outer = new Set(paths);
+  return (path) => ["", path, ...ancestorsOf(path)].some((each) => outer.has(each));
 }

@@ -102,6 +102,22 @@ pub fn is_like(parts: &[String], key: &str) -> bool {
     last.is_empty() || rest.strip_suffix(last.as_str()).is_some_and(|skipped| !skipped.contains('.'))
 }
 
+/// The steps that a key is read as if its quotes are missing: `sasl` and `login` for `sasl.login`. `None` if it
+/// is one step anyway, or no valid path.
+pub fn unquoted_steps(key: &str) -> Option<Vec<Step>> {
+    if !key.bytes().any(|byte| matches!(byte, b'.' | b'[')) {
+        return None;
+    }
+    let Path(steps) = Path::parse(key, PathSyntax::Own).ok()?;
+    (steps.len() > 1).then_some(steps)
+}
+
+/// Whether the printed path `inner` is `outer`, or a path below it. Use [`Path::contains`] for typed paths.
+pub fn covers(outer: &str, inner: &str) -> bool {
+    let is_boundary = |rest: &str| rest.is_empty() || rest.starts_with(['.', '[']);
+    outer.is_empty() || inner.strip_prefix(outer).is_some_and(is_boundary)
+}
+
 /// A property path or a pattern of paths; the empty one is the whole document.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Path(pub Vec<Step>);

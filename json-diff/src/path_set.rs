@@ -16,11 +16,15 @@
 //! (`surround`), either of those (`cover`), a descendant (`lead_inside`), or any of the three (`meet`). `reach` runs it over a
 //! document, and descends only where a pattern continues.
 //!
+//! A pattern can opt in to match keys whose quotes it lacks, so that `config.sasl.login` finds `config["sasl.login"]`.
+//! `insert_unquoted` adds it to a *mirror* of the trie, which holds only such patterns. A key with dots leaves a
+//! node for its mirror, and takes one step there for each of its parts. Only `ending_unquoted_at` returns those matches.
+//!
 //! Invariants: a level lists its nodes most specific first, because rules take their precedence from that order. Every node leads
 //! to the end of a pattern, so `meet` can treat a nonempty level as a match.
 
 use crate::json::{Document, NodeId, NodeKind};
-use crate::path::{Literal, Path, Step, is_hidden_parent, is_like};
+use crate::path::{Literal, Path, Step, is_hidden_parent, is_like, unquoted_steps};
 use crate::pulumi_value::Scalar;
 use smallvec::{SmallVec, smallvec};
 use std::cell::OnceCell;
@@ -59,6 +63,10 @@ struct PatternNode {
     any: Option<u32>,
     /// Patterns that end here, in insertion order.
     ends: Vec<u32>,
+    /// The node for the same steps in the mirror. A node of the mirror is its own.
+    mirror: Option<u32>,
+    /// In the mirror, the patterns that end here.
+    unquoted_ends: Vec<u32>,
 }
 
 const ROOT: u32 = 0;
@@ -76,6 +84,27 @@ impl Patterns {
         let ends = &mut self.nodes[node as usize].ends;
         ends.push(number);
         ends.split_last().map_or(&[], |(_, before)| before)
+    }
+
+    /// Lets an inserted pattern also match the keys that it spells without their quotes.
+    pub fn insert_unquoted(&mut self, pattern: &Path, number: u32) {
+        let mut mirror = self.node(ROOT).mirror.unwrap_or_else(|| {
+            self.nodes.push(PatternNode::default());
+            self.nodes.len() as u32 - 1
+        });
+
+        let mut node = ROOT;
+        self.link(node, mirror);
+        for step in &pattern.0 {
+            (node, mirror) = (self.child(node, step), self.child(mirror, step));
+            self.link(node, mirror);
+        }
+        self.nodes[mirror as usize].unquoted_ends.push(number);
+    }
+
+    fn link(&mut self, node: u32, mirror: u32) {
+        self.nodes[node as usize].mirror = Some(mirror);
+        self.nodes[mirror as usize].mirror = Some(mirror);
     }
 
     /// Interns a pattern: returns its existing ID, or assigns `offered` if it is new.
@@ -96,6 +125,39 @@ impl Patterns {
     /// Advances one step. Patterns of equal length are ordered by specificity, step by step:
     /// a name, then a glob, then `[*]`, then `*`.
     pub fn next(&self, level: &[u32], step: &ReachedStep) -> Level {
+        let mut next = self.next_as_written(level, step);
+        if let ReachedStep::Key(key) = step
+            && self.lead_to_unquoted(level)
+            && let Some(parts) = unquoted_steps(key)
+        {
+            for node in self.next_unquoted(level, &parts) {
+                if !next.contains(&node) {
+                    next.push(node);
+                }
+            }
+        }
+        next
+    }
+
+    /// Advances through the mirror by the parts of one key. As inside quotes, a trailing `*` matches all the rest.
+    fn next_unquoted(&self, level: &[u32], parts: &[Step]) -> Level {
+        let mut level: Level = level.iter().filter_map(|node| self.node(*node).mirror).collect();
+        let mut trailing = Level::new();
+        for (index, part) in parts.iter().enumerate() {
+            if index > 0 {
+                trailing.extend(level.iter().filter_map(|node| self.node(*node).any));
+            }
+            level = match part {
+                Step::Key(key) => self.next_as_written(&level, &ReachedStep::Key(key)),
+                _ => self.next_step(&level, part),
+            };
+        }
+        level.extend_from_slice(&trailing);
+        level
+    }
+
+    /// Like [`Self::next`], but a key is always one step.
+    pub fn next_as_written(&self, level: &[u32], step: &ReachedStep) -> Level {
         let mut next = Level::new();
         for node in level.iter().map(|node| self.node(*node)) {
             match step {
@@ -155,6 +217,16 @@ impl Patterns {
     /// IDs of the patterns that end here, most specific first.
     pub fn ending_at<'s>(&'s self, level: &'s [u32]) -> impl Iterator<Item = usize> + 's {
         level.iter().flat_map(|node| self.node(*node).ends.iter().map(|number| *number as usize))
+    }
+
+    /// IDs of the patterns that end here if keys need no quotes. Some of them may also match as written.
+    pub fn ending_unquoted_at<'s>(&'s self, level: &'s [u32]) -> impl Iterator<Item = usize> + 's {
+        level.iter().flat_map(|node| self.node(*node).unquoted_ends.iter().map(|number| *number as usize))
+    }
+
+    /// Whether a pattern of [`Self::insert_unquoted`] ends here or below.
+    pub fn lead_to_unquoted(&self, level: &[u32]) -> bool {
+        level.iter().any(|node| self.node(*node).mirror.is_some())
     }
 
     /// Whether any pattern continues below this level.

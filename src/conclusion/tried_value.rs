@@ -4,6 +4,7 @@ use super::blend::{Blend, RowSet, UNSHOWN, blend};
 use super::difference::PairDifference;
 use crate::diff::decide::SiteContext;
 use crate::schema::{Action, DiffRow};
+use json_diff::path::covers;
 
 #[derive(Clone)]
 pub struct TriedValue<'r> {
@@ -37,10 +38,4 @@ impl<'r> TriedValue<'r> {
             None => row.path == path,
         })
     }
-}
-
-fn covers(outer: &str, inner: &str) -> bool {
-    inner
-        .strip_prefix(outer)
-        .is_some_and(|rest| outer.is_empty() || rest.is_empty() || rest.starts_with(['.', '[']))
 }

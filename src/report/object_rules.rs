@@ -101,28 +101,26 @@ fn is_in_stray(key: &str, documents: &Documents) -> bool {
 }
 
 /// Whether a rule that matches nothing in these documents is used by another part of their streams, or is only a copy.
+/// An object is judged alone, so that a misspelled rule stops the gate of its stream too.
 pub fn is_used_in_stream(rule: &Rule, rules: &Rules, documents: &Documents) -> bool {
     let is_copy = rule.span == Span::default();
     match documents.stream {
-        None => false,
-        Some(StreamPart::Object | StreamPart::Strays) => true,
+        None | Some(StreamPart::Object) => false,
+        Some(StreamPart::Strays) => true,
         Some(StreamPart::Unpaired(_)) => is_copy,
-        Some(StreamPart::Paired) => {
-            is_copy || matches_in_objects(pattern_in_objects(rule, documents), rules, documents)
-        }
+        Some(StreamPart::Paired) => is_copy || matches_in_objects(rule, rules, documents),
     }
 }
 
 /// Also looks inside strings, which the `rules` may decode.
-fn matches_in_objects(pattern: Path, rules: &Rules, documents: &Documents) -> bool {
+fn matches_in_objects(rule: &Rule, rules: &Rules, documents: &Documents) -> bool {
     let index = rules.rules().len();
-    let rules = rules.clone().before([(pattern, Vec::new())]);
-    let patterns = rules.patterns();
+    let rules = rules.clone().before([(pattern_in_objects(rule, documents), rule.words.clone())]);
 
     objects(documents).flat_map(|object| &object.documents).any(|side| {
         let mut is_found = false;
-        reach_into_strings(&rules, side, side.root(), patterns.root(), &mut |_, _, level| {
-            is_found |= patterns.ending_at(level).any(|each| each == index);
+        reach_into_strings(&rules, side, side.root(), rules.patterns().root(), &mut |_, _, level| {
+            is_found |= rules.used_at(level).any(|each| each == index);
         });
         is_found
     })

@@ -284,8 +284,12 @@ impl ReviewedPair {
         let three_way = three_way.as_ref();
         let decision = self.resource.decision();
 
-        let usage = self.rule_usage();
+        let mut usage = self.rule_usage();
         let mistakes = decision.rule_mistakes(&usage.unused);
+        // Another object may use a rule, and the copy of a moved rule has no span.
+        let is_stream_object = self.inputs.stream == Some(StreamPart::Object);
+        let is_moved_copy = |rule: &Rule| self.aligned.is_changed() && rule.span == Span::default();
+        usage.unused.retain(|rule| !is_stream_object && !is_moved_copy(rule));
         let rules = decision.differences.rules();
         let unused = usage.unused_notes(rules, [&documents.old, &documents.new]);
         let mut all = self.rules.diagnostics(rules, unused, mistakes);
@@ -328,14 +332,12 @@ impl ReviewedPair {
 
         usage.unused.retain(|rule| !is_used_in_stream(rule, &self.rules.rules, &self.inputs));
 
-        // A rule for a moved path applies through a copy, which has no span. Report neither of them.
         if self.inputs.excerpt.is_some() {
             // The omitted lines may have its key.
             usage.unused.clear();
         } else if self.aligned.is_changed() {
-            usage
-                .unused
-                .retain(|rule| rule.span != Span::default() && self.aligned.moved(&rule.pattern).is_empty());
+            // A rule for a moved path applies through a copy.
+            usage.unused.retain(|rule| self.aligned.moved(&rule.pattern).is_empty());
         }
         usage
     }

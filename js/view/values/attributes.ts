@@ -8,6 +8,7 @@ import { lacksValues } from "../../model/labels.js";
 import type { Resource } from "../../model/report.js";
 import { isEditedRead, rowsByDifference, rowsOf } from "../../model/rows.js";
 import { groupBy } from "../../text/collections.js";
+import { segmentsOf } from "../../text/path-syntax.js";
 import { limitOf } from "../limits.js";
 import { sentenceOf, sentenceRow, withSentences, withStatementChanges } from "../template/access.js";
 import { dependsOnLine, isDependsOn } from "../template/bookkeeping.js";
@@ -164,6 +165,6 @@ function optionalValues(
 
 /** Top-level attributes identify an object better than the contents of its blocks do. */
 function topLevelFirst(values: readonly AttributeValue[]): AttributeValue[] {
-  const isNested = ({ path }: AttributeValue) => Number(/[.[]/.test(path));
+  const isNested = ({ path }: AttributeValue) => Number(segmentsOf(path).length > 1);
   return [...values].sort((a, b) => isNested(a) - isNested(b));
 }

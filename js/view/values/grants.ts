@@ -1,5 +1,7 @@
 // Finds broad grants in displayed text, so that no abbreviation cuts them.
 
+import { endsInElement, firstSegments } from "../../text/path-syntax.js";
+
 /** A grant is a whole string, a flag that is on, or an address range among other words. */
 export function hasGrant(text: string, grants: readonly string[]): boolean {
   return grants.some((grant) => {
@@ -9,4 +11,8 @@ export function hasGrant(text: string, grants: readonly string[]): boolean {
 }
 
 /** The path of the block that has an attribute. */
-export const blockOf = (path: string): string => path.replace(/[^.]*$/, "");
+export function blockOf(path: string): string {
+  let attribute = path;
+  while (endsInElement(attribute)) attribute = firstSegments(attribute, -1);
+  return firstSegments(attribute, -1);
+}

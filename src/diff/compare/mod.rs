@@ -28,7 +28,7 @@ mod recompare;
 mod scope;
 
 pub use alignment::ListAlignment;
-pub use canonical::canonical_text;
+pub use canonical::{canonical_text, key_names};
 pub use differences::{Difference, Differences};
 pub use equality::{compare, is_one_double};
 pub use option_paths::OptionPaths;

@@ -4,6 +4,7 @@ use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
 use crate::report::RowFacts;
 use crate::schema::DiffRow;
+use json_diff::path::covers;
 
 impl ReviewedPlan {
     /// Replaces the rows of each property that has a short form.
@@ -52,9 +53,4 @@ fn replace_rows(rows: &mut Vec<DiffRow>, short_rows: &[DiffRow], path: &str) {
     rest.retain(|row| !covers(path, &row.path));
     rows.append(&mut replacements);
     rows.append(&mut rest);
-}
-
-fn covers(outer: &str, inner: &str) -> bool {
-    outer.is_empty()
-        || inner.strip_prefix(outer).is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
 }

@@ -8,6 +8,7 @@ use crate::report::ReviewedResource;
 use crate::schema::{AccessHolder, Action};
 use crate::syntax::cursor::Cursor;
 use json_diff::json::{self, Limits};
+use json_diff::path::covers;
 use json_diff::pulumi_value::signature;
 
 impl ReviewedPlan {
@@ -86,12 +87,11 @@ fn references_in(
 ) -> Option<Vec<String>> {
     let mut references = Vec::new();
     for each in values_of_side(change, reviewed, is_new) {
-        let property = each.path.split(['.', '[']).next().unwrap_or_default();
-        if !properties.contains(&property) {
+        let Some(property) = properties.iter().find(|property| covers(property, &each.path)) else {
             continue;
-        }
+        };
 
-        let json = each.value.text.filter(|json| each.path == property && !json.contains("${If("))?;
+        let json = each.value.text.filter(|json| each.path == *property && !json.contains("${If("))?;
         if signature::UNKNOWNS.iter().any(|unknown| json.contains(unknown)) {
             return None;
         }

@@ -58,8 +58,14 @@ impl SiblingElements {
     }
 
     /// Distinguishes an element from its siblings by its unchanged settings: one as the selector, and the rarest
-    /// others as context. A nested setting is added only if none of these is unique.
-    pub fn identify(&self, [old, new]: [Cursor; 2], is_visible: VisibilityTest) -> ElementIdentity {
+    /// others as context. A nested setting is added only if none of these is unique. `keys` are the members that a rule
+    /// declares to identify it.
+    pub fn identify(
+        &self,
+        [old, new]: [Cursor; 2],
+        keys: &[String],
+        is_visible: VisibilityTest,
+    ) -> ElementIdentity {
         let mut old_keys: Vec<String> = settings_of(old).into_iter().map(|setting| setting.key).collect();
         old_keys.order();
         let unchanged = settings_of(new).into_iter().filter(|each| old_keys.binary_search(&each.key).is_ok());
@@ -68,7 +74,7 @@ impl SiblingElements {
         nested.order_by_key(|setting| setting.steps.len());
         members.retain(|member| is_visible(&member.steps));
 
-        let selector = self.best_selector(&members, new).map(|index| members.remove(index));
+        let selector = self.best_selector(&members, keys, new).map(|index| members.remove(index));
 
         let mut ranked: Vec<usize> = (0..members.len()).collect();
         ranked.order_by_key(|index| self.count(&members[*index]));
@@ -91,12 +97,14 @@ impl SiblingElements {
         }
     }
 
-    /// A unique name, or else the shortest unique scalar.
-    fn best_selector(&self, members: &[PlainSetting], element: Cursor) -> Option<usize> {
+    /// A unique declared key, or else a unique name, or else the shortest unique scalar.
+    fn best_selector(&self, members: &[PlainSetting], keys: &[String], element: Cursor) -> Option<usize> {
         if self.length == 1 && !self.is_excerpt && !is_named_value(element) {
             return None;
         }
 
+        let is_key =
+            |member: &PlainSetting| matches!(&member.steps[..], [Step::Key(key)] if keys.contains(key));
         // Only a name can be taken as unique without seeing the siblings.
         let needs_name = self.is_excerpt || self.length == 1;
         let qualifies = |member: &PlainSetting| {
@@ -105,7 +113,7 @@ impl SiblingElements {
                 && (!needs_name || name_rank(member.name()).is_some())
         };
         let rank = |member: &PlainSetting| {
-            (name_rank(member.name()).unwrap_or(usize::MAX), member.value.json().len())
+            (!is_key(member), name_rank(member.name()).unwrap_or(usize::MAX), member.value.json().len())
         };
         (0..members.len())
             .filter(|index| qualifies(&members[*index]))

@@ -1,6 +1,7 @@
 // The order of a table's rows.
 
 import { isCleared } from "#package/model/labels.js";
+import { ancestorsOf } from "#package/text/path-syntax.js";
 import { EFFECTS } from "#package/view/pair/verdicts.js";
 import type { Row } from "./types.js";
 
@@ -42,10 +43,5 @@ export function keepOrder<Keyed extends Pick<Row, "key">>(
 
 /** For `a.b[0]`, returns `a.b[0]`, `a.b` and `a`. */
 export function withAncestors(path: string): string[] {
-  const paths = [path];
-  for (let end = path.length; end > 0 && paths.length < MAX_ANCESTORS; ) {
-    end = Math.max(path.lastIndexOf(".", end - 1), path.lastIndexOf("[", end - 1));
-    if (end > 0) paths.push(path.slice(0, end));
-  }
-  return paths;
+  return [path, ...ancestorsOf(path).reverse()].slice(0, MAX_ANCESTORS);
 }

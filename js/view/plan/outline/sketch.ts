@@ -4,6 +4,7 @@ import type { ValueSketch } from "../../../bridge/rows.js";
 import { groupingKeys } from "../../../bridge/source.js";
 import type { Resource } from "../../../model/report.js";
 import { countBy, groupBy } from "../../../text/collections.js";
+import { firstSegments, isElementSegment, segmentsOf } from "../../../text/path-syntax.js";
 import { textOrEmpty } from "../../values/display.js";
 import { commonEnds } from "../../values/text-diff.js";
 import { unusualFirst } from "../../values/unusual.js";
@@ -42,8 +43,6 @@ export function candidatesOf(roots: readonly Resource[]): Candidates | null {
   const all = variants.flatMap(({ values }) => values);
   const uses = countBy(all.map(keyOf));
   const isVarying = (value: ValueSketch) => uses.get(keyOf(value)) !== variants.length;
-  // A row may name a list element by its key, where a sketch has its index.
-  const baseOf = (path: string) => path.split("[", 1)[0] ?? "";
   const bases = [...new Set(all.filter(isVarying).map(({ path }) => baseOf(path)))];
 
   return {
@@ -53,7 +52,7 @@ export function candidatesOf(roots: readonly Resource[]): Candidates | null {
     variants: variants.length,
     // Sketches do not cover the selectors and context of list elements.
     varies: (path) =>
-      path.includes("].") || bases.some((base) => base.startsWith(baseOf(path)) || path.startsWith(base)),
+      isInElement(path) || bases.some((base) => base.startsWith(baseOf(path)) || path.startsWith(base)),
   };
 }
 
@@ -81,3 +80,11 @@ function changedPart(old: string, now: string): string {
   const rest = (now || old).slice(common < SKETCH_LENGTH / 2 ? 0 : common);
   return [...rest.slice(0, 2 * SKETCH_LENGTH)].slice(0, SKETCH_LENGTH).join("");
 }
+
+/** The path above its first list element. A row may name that element by its key, where a sketch has its index. */
+function baseOf(path: string): string {
+  const element = segmentsOf(path).findIndex(isElementSegment);
+  return element < 0 ? path : firstSegments(path, element);
+}
+
+const isInElement = (path: string): boolean => segmentsOf(path).slice(0, -1).some(isElementSegment);
