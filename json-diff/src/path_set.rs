@@ -250,6 +250,17 @@ impl Patterns {
         ends.into_iter()
     }
 
+    /// The same for the patterns that a key without its quotes has led into the mirror.
+    pub fn inside_unquoted(&self, level: &[u32]) -> Vec<usize> {
+        let mut open = Level::from_slice(level);
+        let mut ends = Vec::new();
+        while let Some(node) = open.pop() {
+            ends.extend(self.ending_unquoted_at(&[node]));
+            open.extend(self.node(node).children());
+        }
+        ends
+    }
+
     fn node(&self, node: u32) -> &PatternNode {
         &self.nodes[node as usize]
     }

@@ -570,7 +570,8 @@ fn may_hold_unreached_secret(rules: &Rules, (document, node): ValueIn, level: &[
         let rule = &rules.rules()[index];
         rule.has(Word::Scope(Scope::Secret)) && last_key_below(rules, index, level).iter().all(has_text)
     };
-    rules.patterns().inside(level).any(may_match) && normalize::document_in(&text).is_none()
+    let mut inside = rules.patterns().inside(level).chain(rules.patterns().inside_unquoted(level));
+    inside.any(may_match) && normalize::document_in(&text).is_none()
 }
 
 /// The last key that a rule names below a level, as its parts between wildcards. There are none if only
@@ -586,7 +587,7 @@ fn last_key_below<'r>(rules: &'r Rules, index: usize, level: &[u32]) -> &'r [Str
 
         let end =
             steps[start..].iter().fold(Level::from_slice(level), |at, step| patterns.next_step(&at, step));
-        if patterns.ending_at(&end).any(|each| each == index) {
+        if patterns.ending_at(&end).chain(patterns.ending_unquoted_at(&end)).any(|each| each == index) {
             break;
         }
     }

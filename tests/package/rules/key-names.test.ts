@@ -32,7 +32,7 @@ const stream: Input = (make, rules) => {
     ...make(value),
   });
   const manifests = (value: string) => [topic("orders", value), topic("events", "quiet")];
-  return streams(manifests(OLD), manifests(NEW), { rules: ruleSet(rules) });
+  return streams(manifests(OLD), manifests(NEW), { rules: ruleSet(rules) }) as Report;
 };
 
 const INPUTS = Object.entries({ "two documents": pair, "a plan": plan, "a stream": stream });
@@ -106,6 +106,11 @@ describe("a rule without its quotes", () => {
       expect(toText(report, { verbose: true }) + json(report)).not.toMatch(/walnut|copper/);
       expect(codesOf(report)).toEqual(codesOf(under('["app.json"]["sasl.login"]')));
     }
+  });
+
+  test.each(["app.conf.login", "app.conf.*"])("hides a string that cannot be parsed: %s", (pattern) => {
+    const report = pair((value) => ({ "app.conf": `{"login": "${value}",` }), { [pattern]: "secret" });
+    expect(toText(report, { verbose: true }) + json(report)).not.toMatch(/walnut|copper/);
   });
 
   test("does not match a part of a key", () => {
