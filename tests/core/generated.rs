@@ -173,6 +173,17 @@ const USAGE: &str = r#"
 
 There is no recursive wildcard. In a quoted key, write `\"`, `\\` and `\*` for those literal characters.
 
+A key with dots needs its quotes: `config.sasl.login` is a nested property, and `config["sasl.login"]` is one key. If a rule
+that forces replacement matches nothing, but would match a changed key with quotes, the report names the right spelling, and
+`--fail-on replace` and `destroy` exit with code 2. Inside a string that no rule parses, the report only notes that the rule
+matches nothing.
+
+Only `secret` also matches without the quotes, within these limits:
+
+- The rule must spell the whole key, or end it with `*`. `config.sasl.*` hides `config["sasl.login"]`, but `config.sasl` does not.
+- The rule's other keywords, including `hashed`, do not apply to that key.
+- A key that starts with a dot always needs its quotes.
+
 ## Precedence
 
 Each keyword belongs to one of four families: cost, scope, flags and equality. The most specific pattern wins separately
