@@ -68,7 +68,8 @@ describe("a call on one line", () => {
     ["a value in a document", json({ word: "zqzq" }), "zqzq"],
     ["8 bytes inside text", "zqzqzqzq", "use zqzqzqzq here"],
   ])("hides a copy of %s", (_, Password, Hint) => {
-    const [old, now] = [{ Mode: "off" }, choice({ Hint })].map((Config) => template({ Password, Config }));
+    const old = template({ Password, Config: { Mode: "off" } });
+    const now = template({ Password, Config: choice({ Hint }) });
     expect(toText(reviewTemplates(old, now, { schemas }))).toMatch(/Hint: '(use )?\(secret\)( here)?'/);
   });
 });
@@ -102,13 +103,12 @@ test("only a header with a credential's name is hidden", () => {
 describe("AWS::LanguageExtensions", () => {
   const PHRASE = { Ref: "Phrase" };
   const edited = (properties: object) => {
-    const [old, now] = ["plumtree", "figgarden"].map((Default) =>
+    const withDefault = (Default: string) =>
       template(properties, {
         Transform: ["AWS::LanguageExtensions", "AWS::Serverless-2016-10-31"],
         Parameters: { Stage: { Type: "String" }, Phrase: { Type: "String", Default } },
-      }),
-    );
-    return printed(old, now);
+      });
+    return printed(withDefault("plumtree"), withDefault("figgarden"));
   };
 
   test("shows a default that nothing marks as secret", () => {
@@ -132,7 +132,7 @@ describe("a call with quotes in JSON text", () => {
   test("stays one value", () => {
     const [old, now] = ['{"team": ["a"]}', join('{"team": ["', teams, '"]}')];
     const plan = reviewTemplates(template({ Pattern: old }), template({ Pattern: now }), { schemas });
-    const values = plan.resources[0].rows?.map((row) => JSON.parse(row.new?.text ?? "null"));
+    const values = plan.resources[0]?.rows?.map((row) => JSON.parse(row.new?.text ?? "null"));
     expect(values).toEqual([`\${Join('","', Teams)}`]);
   });
 
