@@ -10,27 +10,11 @@ use super::calls::with_calls;
 use super::joined_credentials::alternatives;
 use super::masks::uses_parameter;
 use super::no_echo::without_conditions;
-use super::parameters::StackParameters;
+use super::parameters::{NestedSecret, StackParameters};
 use super::transition::Transition;
 use super::value::Expr;
 use crate::syntax::cursor::Cursor;
 use json_diff::path::{Path, Step};
-
-/// A parameter of a nested stack that is `NoEcho` there, or in a stack below it.
-pub struct NestedSecret {
-    /// The logical ID of the nested stack.
-    pub stack: String,
-    pub parameter: String,
-}
-
-impl NestedSecret {
-    /// The values for this parameter in the properties of its stack. A call may choose among several maps.
-    fn arguments<'v>(&self, properties: &'v Expr) -> Vec<&'v Expr> {
-        let mut found = Vec::new();
-        properties.visit(&mut |inner| found.extend(inner.fields().get(&self.parameter)));
-        found
-    }
-}
 
 /// The parameters whose values a parent stack must hide.
 pub fn secret_parameters(templates: [Cursor; 2], parameters: &StackParameters) -> Vec<String> {
@@ -41,20 +25,11 @@ pub fn secret_parameters(templates: [Cursor; 2], parameters: &StackParameters) -
 
     for template in templates {
         let template = with_calls(&Expr::from_json(template, 0));
-        let passed = Expr::List(passed_values(&template, parameters).into_iter().cloned().collect());
+        let passed = parameters.passed_secrets(&template);
         let declared = template.get("Parameters").fields().keys();
-        names.extend(declared.filter(|name| uses_parameter(&passed, name)).cloned());
+        names.extend(declared.filter(|name| passed.iter().any(|value| uses_parameter(value, name))).cloned());
     }
     names
-}
-
-/// The arguments that a template passes to nested secrets, as written.
-pub fn passed_values<'t>(template: &'t Expr, parameters: &StackParameters) -> Vec<&'t Expr> {
-    let mut found = Vec::new();
-    for secret in &parameters.nested_secrets {
-        found.extend(secret.arguments(template.at(&["Resources", &secret.stack, "Properties"])));
-    }
-    found
 }
 
 /// The paths of a resource's secret arguments. One that has only references reveals nothing.

@@ -67,10 +67,7 @@ fn doubtful_parameters(arguments: &StackArguments, templates @ [old, new]: [Curs
     };
 
     let mut names = Vec::new();
-    let (document, root) = old.location();
-    for lookup in
-        document.descendants(root).filter_map(|node| Cursor::at(document, node).get("Fn::FindInMap"))
-    {
+    for lookup in evaluated_lookups(old, &evaluator) {
         // With a default, any key can be deployed.
         let [mapping, first, second] = *lookup.elements().as_slice() else { continue };
         let keys = [mapping, first, second].map(key_of);
@@ -79,7 +76,7 @@ fn doubtful_parameters(arguments: &StackArguments, templates @ [old, new]: [Curs
             adds_entry([&old_mappings, &new_mappings], &[&old_mappings], &keys)
         } else {
             // If the same lookup fails in both templates, it is probably never evaluated.
-            has_entry(&new_mappings, &keys) || !new.json().contains(lookup.json())
+            has_entry(&new_mappings, &keys) || !has_lookup(new, lookup)
         };
         if is_doubtful {
             for key in keys {
@@ -88,6 +85,45 @@ fn doubtful_parameters(arguments: &StackArguments, templates @ [old, new]: [Curs
         }
     }
     names
+}
+
+/// The arguments of each lookup that no condition is known to turn off.
+fn evaluated_lookups<'t>(template: Cursor<'t>, evaluator: &Evaluator) -> Vec<Cursor<'t>> {
+    let truth_of = |condition: Cursor| evaluator.condition(&condition.text()?).truth();
+
+    let mut lookups = Vec::new();
+    let mut pending = vec![template];
+    while let Some(value) = pending.pop() {
+        let is_resource_or_output = value.has("Type") || value.has("Value");
+        if is_resource_or_output && value.get("Condition").and_then(truth_of) == Some(false) {
+            continue;
+        }
+        if let [condition, then, otherwise] = *value.elements_of("Fn::If").as_slice()
+            && let Some(is_true) = truth_of(condition)
+        {
+            pending.push(if is_true { then } else { otherwise });
+            continue;
+        }
+
+        lookups.extend(value.get("Fn::FindInMap"));
+        pending.extend(value.elements());
+        pending.extend(value.entries().map(|(_, member)| member));
+    }
+
+    // The parameters of the conditions are no part of any key.
+    evaluator.take_used_edits();
+    lookups
+}
+
+/// Whether a template has a lookup with these arguments, in any layout.
+fn has_lookup(template: Cursor, arguments: Cursor) -> bool {
+    let arguments = Expr::from_json(arguments, 0);
+    let (document, root) = template.location();
+    document.descendants(root).any(|node| {
+        Cursor::at(document, node)
+            .get("Fn::FindInMap")
+            .is_some_and(|own| Expr::from_json(own, 0) == arguments)
+    })
 }
 
 fn has_entry(map: &Expr, keys: &[LookupKey]) -> bool {

@@ -4,7 +4,6 @@
 //! unless its declaration changes. For a Systems Manager parameter, that value is a name, which is looked up separately.
 
 use super::difference::Differ;
-use super::nested_secrets::NestedSecret;
 use super::ssm;
 use super::value::{Expr, Fields};
 use super::{NEW, OLD};
@@ -50,6 +49,22 @@ impl StackArguments {
     }
 }
 
+/// A parameter of a nested stack that is `NoEcho` there, or in a stack below it.
+pub struct NestedSecret {
+    /// The logical ID of the nested stack.
+    pub stack: String,
+    pub parameter: String,
+}
+
+impl NestedSecret {
+    /// The values for this parameter in the properties of its stack. A call may choose among several maps.
+    pub fn arguments<'v>(&self, properties: &'v Expr) -> Vec<&'v Expr> {
+        let mut found = Vec::new();
+        properties.visit(&mut |inner| found.extend(inner.fields().get(&self.parameter)));
+        found
+    }
+}
+
 #[derive(Default)]
 pub struct StackParameters {
     /// Old and new.
@@ -70,6 +85,15 @@ pub struct StackParameters {
 }
 
 impl StackParameters {
+    /// The arguments that a template passes to nested secrets, as written.
+    pub fn passed_secrets<'t>(&self, template: &'t Expr) -> Vec<&'t Expr> {
+        let mut found = Vec::new();
+        for secret in &self.nested_secrets {
+            found.extend(secret.arguments(template.at(&["Resources", &secret.stack, "Properties"])));
+        }
+        found
+    }
+
     pub fn new(templates: [Cursor; 2], arguments: &StackArguments) -> StackParameters {
         let [old, new] = templates.map(declarations);
         let mut parameters = StackParameters::default();

@@ -63,7 +63,7 @@ describe.each<[string, Source]>([
     for (const [before, after] of [
       ["plumtree", "figgarden"],
       ["zq1", "zq2"],
-    ]) {
+    ] as const) {
       const [old, now] = [root(source(before), "a"), root(source(after), "a")];
       const [empty, plain] = [{ Resources: {} }, root({ Word: STAGE }, "a")];
       for (const pair of [
@@ -71,7 +71,7 @@ describe.each<[string, Source]>([
         [empty, now],
         [old, empty],
         [plain, now],
-      ]) {
+      ] as const) {
         const output = printed(pair[0], pair[1], nested(depth, true));
         expect([before, after].filter((word) => output.includes(word))).toEqual([]);
       }
@@ -80,7 +80,7 @@ describe.each<[string, Source]>([
 });
 
 test("the other arguments show", () => {
-  const [old, now] = ["db.small", "db.large"].map((size) => root({ Word: "plumtree" }, size));
+  const [old, now] = [root({ Word: "plumtree" }, "db.small"), root({ Word: "plumtree" }, "db.large")];
   expect(printed(old, now, nested(2, true))).toContain('"db.small" -> "db.large"');
 });
 
@@ -88,4 +88,14 @@ test("a copy of an unchanged default is hidden", () => {
   const old = root({ Word: { Ref: "Login" }, Default: "plumtree" }, "a");
   const now = root({ Word: { Ref: "Login" }, Default: "plumtree" }, "ask for plumtree");
   expect(printed(old, now, nested(2, true))).toContain("ask for (secret)");
+});
+
+test("a parameter that only locates a stored secret shows", () => {
+  const Word = { "Fn::Sub": `{{resolve:secretsmanager:\${Size}/db}}` };
+  const Inner = stack("1.json", { Word, Size: "small" });
+  const middle = { Parameters: { Word: { Type: "String" }, Size: { Type: "String" } }, Resources: { Inner } };
+  const templates = { ...nested(2, true), "0.json": json(middle) };
+
+  const output = printed(root({ Word: "a" }, "staging"), root({ Word: "a" }, "production"), templates);
+  expect(output).toContain('"staging" -> "production"');
 });
