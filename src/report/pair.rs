@@ -284,12 +284,14 @@ impl ReviewedPair {
         let three_way = three_way.as_ref();
         let decision = self.resource.decision();
 
+        // Another object may use a rule, and so may the original of a moved rule, whose copy has no span.
+        let may_match_elsewhere = |rule: &Rule| {
+            let is_moved_copy = self.aligned.is_changed() && rule.span == Span::default();
+            is_moved_copy || self.inputs.stream == Some(StreamPart::Object)
+        };
         let mut usage = self.rule_usage();
-        let mistakes = decision.rule_mistakes(&usage.unused);
-        // Another object may use a rule, and the copy of a moved rule has no span.
-        let is_stream_object = self.inputs.stream == Some(StreamPart::Object);
-        let is_moved_copy = |rule: &Rule| self.aligned.is_changed() && rule.span == Span::default();
-        usage.unused.retain(|rule| !is_stream_object && !is_moved_copy(rule));
+        let mistakes = decision.rule_mistakes(&usage.unused, &may_match_elsewhere);
+        usage.unused.retain(|rule| !may_match_elsewhere(rule));
         let rules = decision.differences.rules();
         let unused = usage.unused_notes(rules, [&documents.old, &documents.new]);
         let mut all = self.rules.diagnostics(rules, unused, mistakes);
