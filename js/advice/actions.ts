@@ -62,9 +62,9 @@ export const ACTIONS = {
     mayReplace: true,
   }),
 
-  UnmarkedCause: (_, { tool }) => ({
+  UnmarkedCause: (_, { tool, target }) => ({
     reading: "The input does not show which attribute forces the replacement.",
-    text: tool.causeAdvice ?? "Look for it in the full plan.",
+    ...(tool.causeAdvice?.(target) ?? { text: "Look for it in the full plan." }),
   }),
   NoLongerForced: ({ properties, version }) => ({
     reading: `Since version ${version}, the Terraform provider updates ${namesIn(properties)} in place.`,

@@ -1,5 +1,7 @@
 // The rules that keep a value.
 
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { review } from "whyreplace";
 import { planOf, REPLACE } from "../support/plans.js";
@@ -78,6 +80,13 @@ testRules({
     source: "https://github.com/deploymenttheory/terraform-provider-jamfpro/issues/398",
     right: edit("script_contents", "#!/bin/sh\r\ndate\r\n", "#!/bin/sh\ndate\n"),
     nearMiss: edit("script_contents", "@echo off\r\ndate\r\n", "@echo off\ndate\n"),
+  },
+  "values::type_mismatch": {
+    situation: "TypeMismatch",
+    source: "Terraform 1.11.4",
+    right: () =>
+      review(readFileSync(join(import.meta.dirname, "../cli/cases/type-fixes/fix-drops-references.json"))),
+    nearMiss: () => review(readFileSync(join(import.meta.dirname, "../cli/cases/type-fixes/lossy.json"))),
   },
   "values::notation": {
     situation: "Notation",

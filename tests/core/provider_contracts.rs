@@ -169,11 +169,12 @@ fn state_values_that_a_detailed_diff_omits_are_not_differences() {
 
 #[test]
 fn a_fix_does_not_copy_generated_keys_from_the_state() {
-    let sides = json!([{"d": {"n": 2}}, {"d": {"n": "2", "id": "v"}}, {"d": {"n": 2}}]);
+    let inputs = json!({"d": {"n": "2001:db8::1"}});
+    let sides = json!([inputs, {"d": {"n": "2001:db8:0:0:0:0:0:1", "id": "v"}}, inputs]);
     for plan in replacements(&sides, &[], &json!({"d.n": {"kind": "update-replace"}})) {
         let fix = &plan.fixes(0)[0];
         let recorded = &json!(fix.situation)["edit"]["properties"][0]["recorded"];
-        assert_eq!((recorded.as_str(), fix.remaining.len()), (Some(r#"{"n":"2"}"#), 0));
+        assert_eq!((recorded.as_str(), fix.remaining.len()), (Some(r#"{"n":"2001:db8:0:0:0:0:0:1"}"#), 0));
     }
 }
 

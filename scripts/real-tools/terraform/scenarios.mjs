@@ -1,6 +1,8 @@
 // @ts-check
 // Generates seeded scenarios: a configuration, and one to three edits of which some are no refactoring.
 
+import { randomOf } from "./random.mjs";
+
 /** @typedef {import("./configuration.mjs").Shape} Shape */
 
 /**
@@ -11,13 +13,7 @@
  */
 
 /** @typedef {{ seed: number, before: Shape, after: Shape, edits: Edit[] }} Scenario */
-/** @typedef {{ below(limit: number): number, word(): string }} Random */
-
-const WORDS =
-  `amber birch cedar delta ember fjord grove heron inlet juniper kelp larch maple north onyx pine quartz reef slate tarn
-  umber vale willow xenon yarrow zephyr aspen basalt coral dune elder flint garnet hazel indigo jasper`.split(
-    /\s+/,
-  );
+/** @typedef {import("./random.mjs").Random} Random */
 
 /**
  * A plan has at most one edit of each `part`. `needs` adds blocks to the configuration before the edit.
@@ -181,18 +177,6 @@ function renaming(field, start) {
     const name = word();
     return [{ [field]: name }, start + shape[field], start + name];
   };
-}
-
-/** @type {(seed: number) => Random} */
-function randomOf(seed) {
-  let state = Math.imul(seed, 0x9e3779b1) >>> 0;
-  /** @param {number} limit */
-  const below = (limit) => {
-    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
-    return Math.floor((state / 2 ** 32) * limit);
-  };
-  const unused = [...WORDS];
-  return { below, word: () => unused.splice(below(unused.length), 1).join() };
 }
 
 /** @type {(random: Random) => Shape} */

@@ -48,6 +48,13 @@ export const planned = (tool, files, state, commands = []) =>
     (_, stdout) => stdout,
   );
 
+/**
+ * Returns the plan as text. Throws with the tool's error.
+ * @type {(tool: Tool, files: Files, state: string) => string}
+ */
+export const printed = (tool, files, state) =>
+  cached(tool, { ...files, [STATE]: state }, [["plan"]], (_, stdout) => stdout);
+
 /** @type {(tool: Tool, files: Files, commands: string[][], read: (folder: string, stdout: string) => string) => string} */
 function cached({ binary, title }, files, commands, read) {
   const entry = join(

@@ -110,7 +110,13 @@ pub fn written(resource: Cursor) -> WrittenResource {
     for (name, expression) in expressions(resource) {
         if !is_value(expression) {
             written.blocks.insert(name);
-        } else if !written.attributes.insert(name.clone()) {
+            continue;
+        }
+
+        if !expression.has("constant_value") {
+            written.evaluated.insert(name.clone());
+        }
+        if !written.attributes.insert(name.clone()) {
             // Repeated blocks can have different sources.
             written.sources.remove(&name);
         } else if let Some(source) = source(expression) {

@@ -290,7 +290,7 @@ describe("Terraform", () => {
     const [fix] = terraform(FROM_VARIABLE).fixes;
     expect(fix).toMatchObject({ kind: "keep", when: "recommended", snippets: [] });
     expect(fix?.summary).toMatchInlineSnapshot(
-      `"Change the expression for \`port\`, which uses \`var.v\`, so that it gives \`"80"\`."`,
+      `"Write \`port\` as a string, for example with \`tostring()\`."`,
     );
   });
 

@@ -1,0 +1,82 @@
+// Words the fix for a type mismatch: which values to write in which type, and where.
+
+import type { ConvertedValue, EditedInput, TypeConversion } from "../generated/types.js";
+import type { Prose } from "../model/fix.js";
+import { groupBy } from "../text/collections.js";
+import { code, codeList, sentences } from "../text/phrases.js";
+import { joined } from "../text/strings.js";
+import type { ScalarType } from "../tools/tool-advice.js";
+import { snippetsOf } from "./edit.js";
+import type { AdviceContext, Wording } from "./template.js";
+
+const IF_OTHERS_UNCHANGED = "If other instances are unchanged, convert only this one's value.";
+
+export function converting(conversion: TypeConversion, context: AdviceContext): Wording {
+  const { values, input, otherInstances, snippet } = conversion;
+  const snippets = snippet === null ? [] : snippetsOf(snippet, context);
+  if (input !== null) return { ...throughInput(conversion, input), snippets };
+  if (otherInstances === "different")
+    return {
+      text: `${writeText(values)} where its value is defined, because other instances share the expression.`,
+    };
+
+  const { text, more } = conversion.isLiteral
+    ? ofConstant(conversion, context)
+    : ofExpression(values, context);
+  return {
+    text,
+    more: sentences(more, otherInstances === "unknown" && IF_OTHERS_UNCHANGED),
+    snippets,
+  };
+}
+
+function throughInput(
+  { values, isLiteral, isInCollection }: TypeConversion,
+  { module, name }: EditedInput,
+): Prose {
+  const input = `the ${code(name)} input of ${code(module)}`;
+  const [value] = values;
+  const isWholeInput = isLiteral && !isInCollection;
+  if (isWholeInput && value) return { text: `Write ${input} as a ${typeOf(value)}${soleValueText(values)}.` };
+
+  return {
+    text: `${writeText(values)} through ${input}.`,
+    more: !isLiteral && "If you did not change that input, pin the previous version of the module.",
+  };
+}
+
+function ofConstant({ values, isInCollection }: TypeConversion, { tool }: AdviceContext): Prose {
+  return {
+    text: `${writeText(values)}${soleValueText(values)}.`,
+    more: isInCollection && tool.conversions?.ofCollection,
+  };
+}
+
+function ofExpression(values: readonly ConvertedValue[], { tool, externalModule }: AdviceContext): Prose {
+  const { conversions } = tool;
+  if (conversions === undefined || externalModule !== null) return { text: `${writeText(values)}.` };
+
+  const functions = [...new Set(values.map((value) => conversions.functions[typeOf(value)]))];
+  return {
+    text: `${writeText(values)}, for example with ${codeList(functions)}.`,
+    more: conversions.ofExpression,
+  };
+}
+
+/** Such as "Write `a` and `b` as strings and `c` as a number". */
+function writeText(values: readonly ConvertedValue[]): string {
+  const phrases = [...groupBy(values, typeOf)].map(([type, group]) => {
+    const names = codeList(group.map(({ label }) => label));
+    return `${names} as ${group.length === 1 ? `a ${type}` : `${type}s`}`;
+  });
+  return `Write ${joined(phrases)}`;
+}
+
+function soleValueText([value, ...others]: readonly ConvertedValue[]): string {
+  return value?.recorded && others.length === 0 ? `: ${code(value.recorded)}` : "";
+}
+
+function typeOf({ oldType }: ConvertedValue): ScalarType {
+  if (oldType === "boolean") return "Boolean";
+  return oldType === "string" ? "string" : "number";
+}

@@ -1,0 +1,187 @@
+//! Builds the fix for a type mismatch, which names each value and its old type.
+//!
+//! If `triggers_replace = { host = var.host, port = var.port }` goes from `"80"` to `80`, the fix is to write
+//! `triggers_replace.port` as a string. A copy of the old attribute would replace both references, and undo
+//! any other edit in it.
+
+use super::location::{MAX_INSTANCES, common_argument};
+use super::{Restoration, inner_value};
+use crate::advice::attributes::{ChangedAttributes, Selection};
+use crate::advice::situation::{ConvertedValue, Edit, EditedInput, OtherInstances, TypeConversion};
+use crate::diff::decide::Documents;
+use crate::diff::equivalence::is_lossless_mismatch;
+use crate::model::ConfigSyntax;
+use crate::model::address::{module_of, without_instances};
+use crate::plan::{CausalAttribute, ChangeId, ReviewedPlan};
+use crate::schema::{Action, Cause, ChangedBy, DiffRow, EditSource};
+use json_diff::json::{self, Document, Limits, NodeKind};
+use json_diff::path::Path;
+
+/// Builds the conversion of the selected scalars, also inside a JSON string. `None` unless it restores all of
+/// them exactly.
+pub fn conversion(selected: &Selection) -> Option<TypeConversion> {
+    let Selection { changed, attributes, .. } = selected;
+    let is_scalar = |attribute: &CausalAttribute| attribute.difference.cause == Cause::Type;
+    // After drift, the configuration already has the old type.
+    let may_be_retyped = |attribute: &&CausalAttribute| {
+        attribute.difference.side == ChangedBy::Local
+            && (is_scalar(attribute) || changed.may_hold_mismatch(attribute))
+    };
+    if !attributes.iter().all(may_be_retyped) {
+        return None;
+    }
+
+    let values = mismatched_values(selected)?;
+    let paths: Vec<Path> = attributes.iter().map(|attribute| attribute.path().clone()).collect();
+    let is_literal = paths.iter().all(|path| changed.has_reference(path) == Some(false));
+    let mut conversion = TypeConversion {
+        values,
+        input: None,
+        is_literal,
+        is_in_collection: attributes.iter().any(|each| is_scalar(each) && each.path().0.len() > 1),
+        other_instances: other_instances(changed, &paths, is_literal),
+        snippet: None,
+    };
+    locate_input(selected, &mut conversion);
+    conversion.snippet = constant_edit(selected, &paths, &conversion);
+    Some(conversion)
+}
+
+fn mismatched_values(Selection { changed, attributes, .. }: &Selection) -> Option<Vec<ConvertedValue>> {
+    let rows = changed.plan.rows(changed.index);
+    let mut values = Vec::new();
+    for attribute in attributes {
+        let path = attribute.path().to_string();
+        let count = values.len();
+        for row in rows.iter().filter(|row| *row.within.as_ref().unwrap_or(&row.path) == path) {
+            values.push(mismatched_value(changed, attribute, row)?);
+        }
+        if values.len() == count {
+            return None;
+        }
+    }
+    Some(values)
+}
+
+fn mismatched_value(
+    changed: &ChangedAttributes,
+    attribute: &CausalAttribute,
+    row: &DiffRow,
+) -> Option<ConvertedValue> {
+    let (old, new) = (row.old.as_ref()?, row.new.as_ref()?);
+    let is_lossless = match (&old.text, &new.text) {
+        (Some(old), Some(new)) => is_lossless_mismatch(old, new),
+        _ => row.is_scalar_mismatch() && is_lossless_at(&changed.reviewed.documents, attribute.path()),
+    };
+
+    is_lossless.then(|| ConvertedValue {
+        label: row.label.clone(),
+        old_type: old.r#type,
+        recorded: inner_value(row.clone()).and_then(|value| value.recorded),
+    })
+}
+
+fn is_lossless_at(Documents { old, new, .. }: &Documents, path: &Path) -> bool {
+    let (Some(before), Some(after)) = (path.find(old), path.find(new)) else { return false };
+    is_lossless_mismatch(old.raw(before), new.raw(after))
+}
+
+/// The edit that copies the old values, if the configuration has only constants in their place.
+fn constant_edit(selected: &Selection, paths: &[Path], conversion: &TypeConversion) -> Option<Edit> {
+    let written = selected.changed.change.written.as_ref()?;
+    let is_constant = match conversion.input {
+        Some(_) => conversion.is_literal,
+        None => paths.iter().all(|path| written.is_constant(&path.0)),
+    };
+    if !is_constant {
+        return None;
+    }
+
+    let edit = Restoration { selected, is_undo: false }.edit(paths);
+    edit.is_literal.then_some(edit)
+}
+
+/// Names a module input only if the caller wrote the new type there, or cannot edit the module. Otherwise the
+/// module's variable may convert whatever it is given.
+fn locate_input(selected: &Selection, conversion: &mut TypeConversion) {
+    let Some((EditSource { block, name, .. }, constant)) = common_argument(selected) else { return };
+    let constant = constant.and_then(|json| json::read(json.into_bytes(), Limits::default()).ok());
+    let written_by_caller = constant.filter(|constant| has_new_types(selected, constant, &conversion.values));
+
+    if written_by_caller.is_some() || selected.changed.is_external() {
+        conversion.is_literal = written_by_caller.is_some();
+        conversion.is_in_collection =
+            written_by_caller.is_some_and(|constant| constant.raw(constant.root()).starts_with(['{', '[']));
+        conversion.input = Some(EditedInput { module: block, name });
+    }
+}
+
+/// Whether a constant has every value in its new type, and none in its old one.
+fn has_new_types(selected: &Selection, constant: &Document, values: &[ConvertedValue]) -> bool {
+    let parts: Vec<&str> = constant.descendants(constant.root()).map(|node| constant.raw(node)).collect();
+    let is_retyped =
+        |old: &str| !parts.contains(&old) && parts.iter().any(|part| is_lossless_mismatch(old, part));
+
+    // The documents have a value that its row hides, and only the rows have one inside a string.
+    let old = &selected.changed.reviewed.documents.old;
+    let is_retyped_scalar = |attribute: &&CausalAttribute| {
+        attribute.path().find(old).is_some_and(|node| is_retyped(old.raw(node)))
+    };
+    selected.attributes.iter().all(is_retyped_scalar)
+        || values.iter().all(|value| value.recorded.as_deref().is_some_and(is_retyped))
+}
+
+fn other_instances(changed: &ChangedAttributes, paths: &[Path], is_literal: bool) -> OtherInstances {
+    let (plan, change) = (changed.plan, changed.change);
+    let instances = plan.instances_of(changed.index);
+    if instances.len() > MAX_INSTANCES {
+        return OtherInstances::Unknown;
+    }
+    if !instances.iter().all(|other| is_retyped_alike(plan, changed.index, *other, paths)) {
+        return OtherInstances::Different;
+    }
+
+    // The other calls of a module pass their own values to its expressions.
+    let has_other_calls = change.written.as_ref().is_some_and(|written| written.is_shared) && !is_literal;
+    if has_other_calls || may_omit_instances(changed) {
+        OtherInstances::Unknown
+    } else {
+        OtherInstances::Alike
+    }
+}
+
+/// Whether the input may leave out other instances of the resource, or other calls of its module.
+fn may_omit_instances(changed: &ChangedAttributes) -> bool {
+    let (plan, change) = (changed.plan, changed.change);
+    if change.tool.syntax != ConfigSyntax::Blocks
+        || !(plan.omits_unchanged(change) || plan.is_partial(change))
+    {
+        return false;
+    }
+
+    without_instances(&change.address) != change.address || !module_of(&change.address).is_empty()
+}
+
+/// Whether every value that another instance has on both sides has the same mismatch. A document only has to change.
+fn is_retyped_alike(plan: &ReviewedPlan, own: ChangeId, other: ChangeId, paths: &[Path]) -> bool {
+    if own == other {
+        return true;
+    }
+
+    // Text hides the value of an instance in which it stays.
+    if plan.happens(own) == Action::Replace && plan.happens(other) == Action::Update {
+        return false;
+    }
+
+    let (Some(own), Some(other)) = (plan.documents(own), plan.documents(other)) else { return true };
+
+    paths.iter().all(|path| {
+        let (Some(old), Some(new)) = (path.find(&other.old), path.find(&other.new)) else { return true };
+        let was_string = path.find(&own.old).is_some_and(|node| own.old.kind(node) == NodeKind::String);
+        let had_same_type = (other.old.kind(old) == NodeKind::String) == was_string;
+        if is_lossless_at(&own, path) {
+            return had_same_type && is_lossless_at(&other, path);
+        }
+        other.old.raw(old) != other.new.raw(new)
+    })
+}
