@@ -60,7 +60,7 @@ words! { (test)
         Request = "request",
         /// A reference in `replace_triggered_by` changed.
         Trigger = "trigger",
-        /// Only the sensitivity of values changes.
+        /// The sensitivity of values changes. With a path, the input shows that no value does.
         Sensitivity = "sensitivity",
         /// The resource's provider changes.
         Provider = "provider",

@@ -6,9 +6,9 @@ use crate::model::{ATTRIBUTES, ConfigSyntax, ProviderChange, ResourceChange};
 use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
 use crate::plan::renames::{MatchedChange, Matching};
-use crate::schema::{Action, Because, ChangedBy, Event, Grade, LinkKind, ReallyChanges};
+use crate::schema::{Action, Because, ChangedBy, Classification, Event, Grade, LinkKind, ReallyChanges};
 use crate::syntax::cursor::Cursor;
-use json_diff::path::Path;
+use json_diff::path::{Path, Step};
 use json_diff::sort::{Gather, Order};
 use std::collections::BTreeSet;
 
@@ -62,8 +62,33 @@ impl ReviewedPlan {
 
         causes.dedup();
         if causes.is_empty() {
+            causes = self.sensitivity_causes(index);
+        }
+        if causes.is_empty() {
             causes.extend(self.fallback_cause(index));
         }
+        causes
+    }
+
+    /// The attributes whose sensitive marks change, if the input shows that no value does.
+    fn sensitivity_causes(&self, index: ChangeId) -> Vec<Because> {
+        let change = &self.changes()[index];
+        if !change.changes_secrecy || change.has_unseen_changes() {
+            return Vec::new();
+        }
+
+        // An unknown value that is no cause is computed.
+        let differences = &self.analysis(index).differences;
+        if differences.iter().any(|each| each.class != Classification::Unknown) {
+            return Vec::new();
+        }
+
+        let cause = |name: &String| Because {
+            path: Some(Path(vec![Step::Key(name.clone())]).to_string()),
+            ..self.event(index, Event::Sensitivity)
+        };
+        let mut causes: Vec<Because> = change.terraform.remarked.iter().take(MAX_CAUSES).map(cause).collect();
+        causes.dedup();
         causes
     }
 

@@ -50,6 +50,7 @@ impl ReviewedPlan {
         self.shorten_rows(id, &mut rows);
         rows.iter_mut().for_each(clear_member_order);
         mark_rows(change, &mut rows);
+        clear_reformatted_values(change, differences, &mut rows);
         match self.happens(id) {
             Action::Replace => mark_computed_blocks(change, &reviewed, &mut rows),
             Action::Delete => rows.iter_mut().for_each(|row| drop_absent_output(&mut row.new)),
@@ -125,6 +126,25 @@ fn whole_map_row(reviewed: &ReviewedResource) -> Option<DiffRow> {
 /// A plan writes null for the side on which an output does not exist.
 fn drop_absent_output(side: &mut Option<ShownValue>) {
     side.take_if(|value| value.r#type == ValueType::Null);
+}
+
+/// Plan text prints a reformatted value only once, so that text cannot be the value of both sides.
+fn clear_reformatted_values(
+    change: &ResourceChange,
+    differences: &[AssessedDifference],
+    rows: &mut [DiffRow],
+) {
+    for difference in differences.iter().filter(|each| each.cause == Cause::Contract) {
+        let mut valueless = change.printed.valueless_changes.iter();
+        if !valueless.any(|(path, event)| *event == Event::Reformatted && difference.path.contains(path)) {
+            continue;
+        }
+
+        let path = difference.path.to_string();
+        for row in rows.iter_mut().filter(|row| row.path == path) {
+            (row.old, row.new) = (None, None);
+        }
+    }
 }
 
 /// A row for each attribute that the input names as changed without its values, as a change set does by default.

@@ -9,7 +9,7 @@ use json_diff::diagnostic::Span;
 use json_diff::diff::{DocumentRefs, pair_by_content};
 use json_diff::json::{self, NodeKind};
 use json_diff::path::{Path, Step};
-use json_diff::sort::Gather;
+use json_diff::sort::{Gather, Order};
 use std::collections::BTreeSet;
 
 /// Each mark searches its list, so more marks or elements than this get wildcards.
@@ -17,8 +17,8 @@ const MAX_FOLLOWED: usize = 64;
 
 pub struct SensitiveMarks {
     pub paths: Vec<Path>,
-    /// Whether the sides mark different attributes.
-    pub differ: bool,
+    /// The top-level attributes that the sides mark differently.
+    pub remarked: Vec<String>,
 }
 
 impl SensitiveMarks {
@@ -28,7 +28,13 @@ impl SensitiveMarks {
             ["before_sensitive", "after_sensitive"].map(|name| marked_paths(builder, change.span_of(name)));
         let [old_wide, new_wide] =
             [&old, &new].map(|side| side.iter().map(Path::with_wildcards).gather::<BTreeSet<_>>());
-        let differ = old_wide != new_wide;
+        let one_sided = old_wide
+            .iter()
+            .chain(&new_wide)
+            .filter(|path| old_wide.contains(path) != new_wide.contains(path));
+        let mut remarked: Vec<String> = one_sided.map(Path::first_name).collect();
+        remarked.order();
+        remarked.dedup();
 
         let has_index =
             old.iter().chain(&new).any(|path| path.0.iter().any(|step| matches!(step, Step::Index(_))));
@@ -38,14 +44,14 @@ impl SensitiveMarks {
             [None, None]
         };
         let [Some(before), Some(after)] = &values else {
-            return SensitiveMarks { paths: old_wide.union(&new_wide).cloned().collect(), differ };
+            return SensitiveMarks { paths: old_wide.union(&new_wide).cloned().collect(), remarked };
         };
 
         let (before, after) = (Cursor::root(before), Cursor::root(after));
         let old_paths = old.iter().flat_map(|path| follow(path, before, after));
         let paths: BTreeSet<Path> =
             old_paths.chain(new.iter().flat_map(|path| follow(path, after, before))).gather();
-        SensitiveMarks { paths: paths.into_iter().collect(), differ }
+        SensitiveMarks { paths: paths.into_iter().collect(), remarked }
     }
 }
 

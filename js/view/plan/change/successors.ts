@@ -92,9 +92,12 @@ export function counterpartDiff(old: Resource, created: Resource, options: ViewO
     keepsOldValues: !isRevision(old),
   });
 
+  // A created resource has many unknown values, which would bury the known differences.
+  const ordered = [...shown.filter((row) => !isUnknown(row)), ...shown.filter(isUnknown)];
+
   // Without a new value beside it, an old one would be abbreviated.
   const changed = withOneCondition(
-    shown,
+    ordered,
     (row) => attributeView(row, isUnknown(row) ? { ...options, verbose: true } : options, created),
     options,
   );

@@ -78,6 +78,7 @@ pub fn resource(
     let values = plan.values(old, new);
     let mut change = from_header(plan, header, action);
     change.terraform.unknown_is_computed = action != Action::Update;
+    change.terraform.remarked = body.remarked;
 
     ResourceChange {
         values,
