@@ -113,7 +113,7 @@ pub fn written(resource: Cursor) -> WrittenResource {
             continue;
         }
 
-        if !expression.has("constant_value") {
+        if !is_constant(expression) {
             written.evaluated.insert(name.clone());
         }
         if !written.attributes.insert(name.clone()) {
@@ -124,6 +124,12 @@ pub fn written(resource: Cursor) -> WrittenResource {
         }
     }
     written
+}
+
+/// In JSON syntax, a template such as `"${var.size}"` is recorded as a constant too.
+fn is_constant(expression: Cursor) -> bool {
+    let Some(constant) = expression.get("constant_value") else { return expression.has("constant_value") };
+    !expression.has("references") && !constant.json().contains("${")
 }
 
 /// The attributes and nested blocks of a resource, by their paths without indexes.
