@@ -539,7 +539,9 @@ fn embedded_reason(
         return None;
     }
     if terms.is_empty() {
-        return may_hold_unreached_secret(rules, (document, node), level).then_some(MaskReason::Declared);
+        let may_hold_secret =
+            rules.have_below(level, redacts) && may_hold_unreached_secret(rules, (document, node), level);
+        return may_hold_secret.then_some(MaskReason::Declared);
     }
 
     let normalized = Scalar::at(document, node)
@@ -558,11 +560,9 @@ fn embedded_reason(
 }
 
 /// Whether a `secret` rule points into a string that cannot be parsed, and that has the rule's last key.
+// Not inlined, so that V8 compiles it only if it runs.
+#[inline(never)]
 fn may_hold_unreached_secret(rules: &Rules, (document, node): ValueIn, level: &[u32]) -> bool {
-    if !rules.have_below(level, redacts) {
-        return false;
-    }
-
     let text = document.str(node);
     let plain = decoded(&text).unwrap_or_default();
     let has_text = |part: &String| text.contains(part.as_str()) || plain.contains(part.as_str());

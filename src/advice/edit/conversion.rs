@@ -21,7 +21,6 @@ use json_diff::path::Path;
 /// them exactly.
 pub fn conversion(selected: &Selection) -> Option<TypeConversion> {
     let Selection { changed, attributes, .. } = selected;
-    let is_scalar = |attribute: &CausalAttribute| attribute.difference.cause == Cause::Type;
     // After drift, the configuration already has the old type.
     let may_be_retyped = |attribute: &&CausalAttribute| {
         attribute.difference.side == ChangedBy::Local
@@ -31,7 +30,13 @@ pub fn conversion(selected: &Selection) -> Option<TypeConversion> {
         return None;
     }
 
-    let values = mismatched_values(selected)?;
+    Some(build_conversion(selected, mismatched_values(selected)?))
+}
+
+// Not inlined, so that V8 compiles it only if it runs.
+#[inline(never)]
+fn build_conversion(selected: &Selection, values: Vec<ConvertedValue>) -> TypeConversion {
+    let Selection { changed, attributes, .. } = selected;
     let paths: Vec<Path> = attributes.iter().map(|attribute| attribute.path().clone()).collect();
     let is_literal = paths.iter().all(|path| changed.has_reference(path) == Some(false));
     let mut conversion = TypeConversion {
@@ -44,9 +49,15 @@ pub fn conversion(selected: &Selection) -> Option<TypeConversion> {
     };
     locate_input(selected, &mut conversion);
     conversion.snippet = constant_edit(selected, &paths, &conversion);
-    Some(conversion)
+    conversion
 }
 
+fn is_scalar(attribute: &CausalAttribute) -> bool {
+    attribute.difference.cause == Cause::Type
+}
+
+// Not inlined, so that V8 compiles it only if it runs.
+#[inline(never)]
 fn mismatched_values(Selection { changed, attributes, .. }: &Selection) -> Option<Vec<ConvertedValue>> {
     let rows = changed.plan.rows(changed.index);
     let mut values = Vec::new();
