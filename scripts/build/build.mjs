@@ -23,6 +23,7 @@ import {
   scriptsFolder,
   wasmFile,
 } from "./built.mjs";
+import { placeCatalogue } from "./catalogue-module.mjs";
 import { unusedDeclarations } from "./declarations.mjs";
 import { placeProviderFacts } from "./facts-module.mjs";
 import { withOrderedNames } from "./function-order.mjs";
@@ -36,8 +37,7 @@ const compressedModule = `${optimisedModule}.gz`;
 const ONE_FILE_PAGES = ["why-replace", "embed"];
 
 // Found by trying: what is inlined or packed is smaller raw and larger compressed. With -Oz alone the module
-// was 75.7 KB of gzip where not inlining gave 70.5; the other flags give 0.2 to 0.3 KB each. Passes repeated until nothing
-// changes (--converge) would give 0.2 % in return for half a minute of each build.
+// was 75.7 KB of gzip where not inlining gave 70.5; the other flags give 0.2 to 0.3 KB each.
 const OPTIMISE = [
   "-Oz",
   "--one-caller-inline-max-function-size=1",
@@ -48,8 +48,11 @@ const OPTIMISE = [
   "--low-memory-unused",
 ];
 
-/** Applies the order of function-order.mjs, which saves about 100 KB of gzip. */
-const REORDER = ["--reorder-functions-by-name", "--strip-target-features"];
+/**
+ * Applies the order of function-order.mjs, which saves about 100 KB of gzip, and optimizes again. On the module as
+ * it was written, that saves about 6 KB more, against 2 KB if one run repeats its passes.
+ */
+const REORDER = ["--reorder-functions-by-name", ...OPTIMISE, "--strip-target-features"];
 
 await runAsScript(import.meta.url, ([what = "all"]) => {
   const steps = { all: [buildPackage, buildPage], package: [buildPackage] }[what];
@@ -79,8 +82,9 @@ export function buildTypeScript() {
   placeTypes();
   for (const script of ["import", "require", "require-html", "tables"])
     vite("package.config.ts", "--mode", script);
-  for (const name of ["catalogue.js", "cloudformation-schemas.js"])
-    copyFileSync(join(scriptsFolder, "generated", name), join(packageFolder, name));
+  const schemas = "cloudformation-schemas.js";
+  copyFileSync(join(scriptsFolder, "generated", schemas), join(packageFolder, schemas));
+  placeCatalogue();
 }
 
 /** Builds dist/www from www/ and the package. */
