@@ -81,6 +81,8 @@ export const ROWS = [
 ];
 
 const EXPRESSIONS = {
+  "store_topic.orders": { partitions: { constant_value: 6 } },
+  "store_topic.events": { partitions: { constant_value: 12 } },
   "store_view.latest": { topic: { references: ["store_topic.orders.id", "store_topic.orders"] } },
 };
 
