@@ -65,7 +65,9 @@ function touchesWantedEdit(fix, { before, after }) {
   const words = [after.wantedKey, before.wanted, after.wanted];
   return codeOf(fix).some((code) => {
     const isCopyOfMismatch = code.split(" = ")[0] === `input.${after.key}`;
-    return (/^input\b/.test(code) && !isCopyOfMismatch) || words.some((word) => code.includes(word));
+    return (
+      (/^input\b/.test(code) && !isCopyOfMismatch) || code.split(/\W+/).some((word) => words.includes(word))
+    );
   });
 }
 
