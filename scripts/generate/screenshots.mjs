@@ -34,7 +34,10 @@ const STATES = {
   plan: (page) => example(page, "terraform"),
   "open-row": (page) => openFirstRow(page, "terraform"),
   "three-sides": (page) => openFirstRow(page, "databricks"),
-  invalid: (page) => untilError(page, { example: "invalid" }),
+  invalid: async (page) => {
+    await loadExample(page, "invalid");
+    await page.locator(".problem").waitFor();
+  },
   refused: (page) => untilError(page, { plan: "not a plan" }),
   cascade: (page) => openPlan(page, "cascade.json"),
   "tool-plan": (page) => openPlan(page, "tool-plan.json"),
