@@ -85,6 +85,7 @@ describe("a condition's name", () => {
   test.each<[string, (word: string) => unknown]>([
     ["a key", (Token) => choice({ Token }, "HasApiKey")],
     ["a header", (HeaderValue) => choice([{ HeaderName: "Authorization", HeaderValue }], "HasApiKey")],
+    ["a header with a plain Value", (Value) => choice([{ Header: "x-api-key", Value }], "HasApiKey")],
     ["an outer key", (Word) => choice({ Credentials: choice({ Word }, "HasApiKey") })],
     ["an outer header", (word) => choice({ Authorization: choice(word, "HasApiKey") })],
     ["a chosen name", (Value) => [{ Name: { "Fn::If": ["IsLive", "DB_PASSWORD", "PIN"] }, Value }]],
@@ -93,9 +94,12 @@ describe("a condition's name", () => {
   });
 });
 
-test("only a header with a credential's name is hidden", () => {
-  const shown = (HeaderName: string) =>
-    toText(compare({ HeaderName, HeaderValue: "plumtree" }, { HeaderName, HeaderValue: "figgarden" }));
+test.each([
+  ["HeaderName", "HeaderValue"],
+  ["Header", "Value"],
+])("only a header with a credential's name is hidden, written as %s and %s", (nameKey, valueKey) => {
+  const header = (name: string, value: string) => ({ [nameKey]: name, [valueKey]: value });
+  const shown = (name: string) => toText(compare(header(name, "plumtree"), header(name, "figgarden")));
   expect(shown("x-stage")).toContain("figgarden");
   expect(shown("x-api-key")).not.toMatch(/plumtree|figgarden/);
 });
