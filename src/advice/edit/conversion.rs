@@ -117,7 +117,9 @@ fn constant_edit(selected: &Selection, paths: &[Path], conversion: &TypeConversi
 fn locate_input(selected: &Selection, conversion: &mut TypeConversion) {
     let Some((EditSource { block, name, .. }, constant)) = common_argument(selected) else { return };
     let constant = constant.and_then(|json| json::read(json.into_bytes(), Limits::default()).ok());
-    let written_by_caller = constant.filter(|constant| has_new_types(selected, constant, &conversion.values));
+    let written_by_caller = constant.filter(|constant| {
+        has_new_types(selected, constant, &conversion.values) && !was_passed_before(selected, constant)
+    });
 
     if written_by_caller.is_some() || selected.changed.is_external() {
         conversion.is_literal = written_by_caller.is_some();
@@ -127,7 +129,8 @@ fn locate_input(selected: &Selection, conversion: &mut TypeConversion) {
     }
 }
 
-/// Whether a constant has every value in its new type, and none in its old one.
+/// Whether a constant has every value in its new type: under the same key, or anywhere if it has none in its
+/// old type.
 fn has_new_types(selected: &Selection, constant: &Document, values: &[ConvertedValue]) -> bool {
     let parts: Vec<&str> = constant.descendants(constant.root()).map(|node| constant.raw(node)).collect();
     let is_retyped =
@@ -136,10 +139,23 @@ fn has_new_types(selected: &Selection, constant: &Document, values: &[ConvertedV
     // The documents have a value that its row hides, and only the rows have one inside a string.
     let old = &selected.changed.reviewed.documents.old;
     let is_retyped_scalar = |attribute: &&CausalAttribute| {
-        attribute.path().find(old).is_some_and(|node| is_retyped(old.raw(node)))
+        let Some(before) = attribute.path().find(old).map(|node| old.raw(node)) else { return false };
+        let same_key = Path(attribute.path().0.get(1..).unwrap_or_default().to_vec()).find(constant);
+        same_key.is_some_and(|node| is_lossless_mismatch(before, constant.raw(node))) || is_retyped(before)
     };
     selected.attributes.iter().all(is_retyped_scalar)
         || values.iter().all(|value| value.recorded.as_deref().is_some_and(is_retyped))
+}
+
+/// Whether an attribute already held the constant as it is now. The caller may then not have changed it, and
+/// converting it would change that other use: `{ a = tostring(var.v), b = var.v }`.
+fn was_passed_before(selected: &Selection, constant: &Document) -> bool {
+    let old = &selected.changed.reviewed.documents.old;
+    let input = constant.raw(constant.root());
+    selected.attributes.iter().any(|attribute| {
+        let whole = Path(attribute.path().0.get(..1).unwrap_or_default().to_vec()).find(old);
+        whole.is_some_and(|whole| old.descendants(whole).any(|node| old.raw(node) == input))
+    })
 }
 
 fn other_instances(changed: &ChangedAttributes, paths: &[Path], is_literal: bool) -> OtherInstances {

@@ -4,6 +4,7 @@
 //! only if the plan has an instance of it, and its values are traced only if a report asks about them.
 
 use super::module::Module;
+use super::module_sources::{ModuleSources, called_location};
 use super::origins::{awaited, depends_on, inputs, traces};
 use super::references::{MAX_DEPTH, ResolvedReferences, configured};
 use super::written::{Providers, written};
@@ -35,6 +36,7 @@ struct DeclaredResource {
 struct ConfigurationSource {
     document: Document,
     variables: Option<Document>,
+    modules: ModuleSources,
 }
 
 /// The place of a module, from which its `Module` can be built again.
@@ -43,8 +45,8 @@ struct DeclaredModule {
     node: NodeId,
     /// The calling module, and the name and node of the call.
     caller: Option<(Rc<DeclaredModule>, String, NodeId)>,
-    /// Whether several calls use the module's source.
-    is_shared: bool,
+    /// Its path from the root module, or its remote address.
+    location: String,
     inputs: OnceCell<Rc<ModuleInputs>>,
 }
 
@@ -83,7 +85,7 @@ impl DeclaredModule {
             inputs: self.all_inputs(module),
             traces: traces(module, resource, self.variables()),
             external_module: module.external(),
-            is_shared: self.is_shared,
+            is_shared: self.source.modules.is_repeated(&self.location),
             ..written(resource)
         };
 
@@ -137,17 +139,18 @@ pub struct ConfiguredResource {
 impl Configuration {
     /// `variables` are the plan's input variables.
     pub fn new(document: Document, variables: Option<Document>) -> Configuration {
-        let source = Rc::new(ConfigurationSource { document, variables });
-        let top = Cursor::root(&source.document);
-        let Some(root) = top.get("root_module") else { return Configuration::default() };
+        let Some(root) = Cursor::root(&document).get("root_module") else { return Configuration::default() };
+        let (node, modules) = (root.location().1, ModuleSources::new(root, MAX_DEPTH));
+
+        let source = Rc::new(ConfigurationSource { document, variables, modules });
         let module = Rc::new(DeclaredModule {
             source: Rc::clone(&source),
-            node: root.location().1,
+            node,
             caller: None,
-            is_shared: false,
+            location: String::new(),
             inputs: OnceCell::new(),
         });
-        let providers = Providers::new(top, module.variables());
+        let providers = Providers::new(Cursor::root(&source.document), module.variables());
         let mut configuration = Configuration { providers, ..Configuration::default() };
         configuration.add_module(&module, "", MAX_DEPTH);
         configuration
@@ -180,17 +183,14 @@ impl Configuration {
         }
 
         let Some(depth) = depth.checked_sub(1) else { return };
-        let repeated = repeated_sources(cursor);
         for (name, call) in cursor.members_of("module_calls") {
-            let is_shared =
-                module.is_shared || call.text_of("source").is_some_and(|source| repeated.contains(&source));
             let address = format!("{prefix}module.{name}");
             if let Some(inner) = call.get("module") {
                 let inner = Rc::new(DeclaredModule {
                     source: Rc::clone(&module.source),
                     node: inner.location().1,
+                    location: called_location(&module.location, &name, call),
                     caller: Some((Rc::clone(module), name, call.location().1)),
-                    is_shared,
                     inputs: OnceCell::new(),
                 });
                 self.add_module(&inner, &format!("{address}."), depth);
@@ -198,18 +198,6 @@ impl Configuration {
             self.modules.insert(address);
         }
     }
-}
-
-/// The sources that a module calls more than once.
-fn repeated_sources(module: Cursor) -> BTreeSet<String> {
-    let mut seen = BTreeSet::new();
-    let mut repeated = BTreeSet::new();
-    for source in module.members_of("module_calls").filter_map(|(_, call)| call.text_of("source")) {
-        if !seen.insert(source.clone()) {
-            repeated.insert(source);
-        }
-    }
-    repeated
 }
 
 #[cfg(test)]

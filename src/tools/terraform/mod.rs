@@ -10,6 +10,7 @@ pub mod hcl;
 mod locals;
 pub mod lone_change;
 mod module;
+mod module_sources;
 mod origins;
 pub mod plan;
 mod profile;
