@@ -1,4 +1,4 @@
-//! Finds the modules that a configuration calls more than once, however each call spells the source.
+//! Finds the modules that a configuration calls more than once, by resolving each local source.
 //!
 //! If the root calls `./modules/web` and `./modules/app`, and that one calls `../web`, both calls of `web`
 //! have the location `modules/web`.
