@@ -10,8 +10,34 @@ import { snippetsOf } from "./edit.js";
 import type { AdviceContext, Wording } from "./template.js";
 
 const IF_OTHERS_UNCHANGED = "If other instances are unchanged, convert only this one's value.";
+const BUILDER = "the template or function that builds the string";
 
+/** In a template, the quotes decide the type, so no conversion helps there. */
 export function converting(conversion: TypeConversion, context: AdviceContext): Wording {
+  const { inString, input, source, otherInstances } = conversion;
+  const wording = conversionWording(conversion, context);
+  if (inString === null) return wording;
+
+  const isReformatted = inString === "reformatted";
+  const reading = isReformatted && "The type and the formatting differ.";
+  const worded = inString === "onlyTypes" ? wording : { ...wording, reading };
+  if (context.target.isExternal) return worded;
+
+  return {
+    ...worded,
+    text: sentences(
+      wording.text,
+      input === null && otherInstances === "unknown" && IF_OTHERS_UNCHANGED,
+      isReformatted && `Also undo any change to ${BUILDER}.`,
+    ),
+    more: sentences(
+      input === null && source !== null && `It comes from ${code(source.address)}.`,
+      !isReformatted && `If you changed a variable's type or ${BUILDER}, undo that instead.`,
+    ),
+  };
+}
+
+function conversionWording(conversion: TypeConversion, context: AdviceContext): Wording {
   const { values, input, otherInstances, snippet } = conversion;
   const snippets = snippet === null ? [] : snippetsOf(snippet, context);
   if (input !== null) return { ...throughInput(conversion, input), snippets };

@@ -29,6 +29,7 @@ fn only_undoes_edit(advice: &Advice) -> bool {
 
     match &advice.situation {
         Situation::Edited { .. }
+        | Situation::HashedTrigger { .. }
         | Situation::Added { .. }
         | Situation::SecurityAdded { .. }
         | Situation::SourceChanged { .. }

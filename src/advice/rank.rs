@@ -10,7 +10,7 @@ use crate::schema::{FixKind, FixWhen, PlanCause};
 pub fn rank(subject: &Subject, found: Vec<Advice>) -> Vec<Advice> {
     let mut kept: Vec<Advice> = Vec::new();
     for advice in found.into_iter().filter(|advice| is_supported(subject, advice.kind)) {
-        if !kept.iter().any(|earlier| suppresses(earlier, &advice)) {
+        if !kept.iter().any(|earlier| suppresses(earlier, &advice) || supersedes(earlier, &advice)) {
             kept.retain(|earlier| !supersedes(&advice, earlier));
             let position = kept.partition_point(|earlier| earlier.priority <= advice.priority);
             kept.insert(position, advice);
@@ -38,12 +38,12 @@ fn suppresses(earlier: &Advice, later: &Advice) -> bool {
     earlier.change == later.change && (earlier.kind == later.kind || is_rotation)
 }
 
-/// Whether a certain fix makes an earlier rule's guess needless.
-fn supersedes(later: &Advice, earlier: &Advice) -> bool {
-    later.is_recommended()
-        && earlier.change == later.change
+/// Whether a certain fix makes another rule's guess needless.
+fn supersedes(fix: &Advice, guess: &Advice) -> bool {
+    fix.is_recommended()
+        && guess.change == fix.change
         && matches!(
-            earlier.situation,
+            guess.situation,
             Situation::ReplaceSwitch { .. } | Situation::DefaultProviderUpgrade { .. }
         )
 }

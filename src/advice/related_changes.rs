@@ -14,6 +14,7 @@ pub const MAX_OTHER_CHANGES: usize = 20;
 /// Returns the paths that belong to the forcing attributes, such as the definition of a renamed key, or the pod labels that a
 /// selector must match.
 pub fn related_changes(
+    r#type: &str,
     reviewed: &ReviewedResource,
     differences: &[AssessedDifference],
     attributes: &[&CausalAttribute],
@@ -39,7 +40,10 @@ pub fn related_changes(
             return Some(Path(path.0[..1].to_vec()));
         }
 
-        let is_copy = attributes.iter().any(|attribute| is_same_edit(documents, path, attribute.path()));
+        // A selector need not have every label, so the copies of an added value can stay. A Job cannot update its pod labels.
+        let can_stay = string_at(&documents.old, path).is_none() && !r#type.starts_with("kubernetes_job");
+        let is_copy =
+            !can_stay && attributes.iter().any(|attribute| is_same_edit(documents, path, attribute.path()));
         let is_part_of_alias =
             is_alias && difference.really_changes() != ReallyChanges::Yes && !is_noise(documents, path);
         (is_copy || is_part_of_alias).then(|| path.clone())

@@ -27,13 +27,14 @@ fn suits_review(changed: &ChangedAttributes, advice: &Advice) -> bool {
     match &advice.situation {
         Situation::SecretChanged { properties, .. } => properties.len() == changed.attributes.len(),
         Situation::ZeroBlock { .. } => false,
-        Situation::Edited { .. } => explains_replacement,
+        Situation::Edited { .. } | Situation::HashedTrigger { .. } => explains_replacement,
         Situation::Added { .. }
         | Situation::Unset { .. }
         | Situation::SecurityAdded { .. }
         | Situation::SecurityUnset { .. } => has_evidence && advice.remaining.is_empty(),
         Situation::ProviderSetting { .. } => changed.attributes.iter().all(|attribute| is_merged(attribute)),
         Situation::Notation { .. }
+        | Situation::TypeMismatch { .. }
         | Situation::MovedValue { .. }
         | Situation::GeneratedName { .. }
         | Situation::ProbableDefault { .. } => has_evidence || explains_replacement,

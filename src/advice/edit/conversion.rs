@@ -7,13 +7,15 @@
 use super::location::{MAX_INSTANCES, common_argument};
 use super::{Restoration, inner_value};
 use crate::advice::attributes::{ChangedAttributes, Selection};
-use crate::advice::situation::{ConvertedValue, Edit, EditedInput, OtherInstances, TypeConversion};
+use crate::advice::situation::{
+    ConvertedValue, Edit, EditedInput, OtherInstances, StringDifference, TypeConversion, ValueSource,
+};
 use crate::diff::decide::Documents;
 use crate::diff::equivalence::is_lossless_mismatch;
 use crate::model::ConfigSyntax;
 use crate::model::address::{module_of, without_instances};
 use crate::plan::{CausalAttribute, ChangeId, ReviewedPlan};
-use crate::schema::{Action, Cause, ChangedBy, DiffRow, EditSource};
+use crate::schema::{Action, Cause, ChangedBy, DiffRow, EditSource, ReallyChanges};
 use json_diff::json::{self, Document, Limits, NodeKind};
 use json_diff::path::Path;
 
@@ -24,7 +26,7 @@ pub fn conversion(selected: &Selection) -> Option<TypeConversion> {
     // After drift, the configuration already has the old type.
     let may_be_retyped = |attribute: &&CausalAttribute| {
         attribute.difference.side == ChangedBy::Local
-            && (is_scalar(attribute) || changed.may_hold_mismatch(attribute))
+            && ((is_scalar(attribute) && attribute.is_spurious()) || changed.may_hold_mismatch(attribute))
     };
     if !attributes.iter().all(may_be_retyped) {
         return None;
@@ -46,10 +48,33 @@ fn build_conversion(selected: &Selection, values: Vec<ConvertedValue>) -> TypeCo
         is_in_collection: attributes.iter().any(|each| is_scalar(each) && each.path().0.len() > 1),
         other_instances: other_instances(changed, &paths, is_literal),
         snippet: None,
+        in_string: (!selected.are_spurious()).then(|| string_difference(selected)),
+        source: match (&changed.change.written, &paths[..]) {
+            (Some(written), [path]) => written.source(&path.0).map(|each| ValueSource::of_reference(each)),
+            _ => None,
+        },
     };
     locate_input(selected, &mut conversion);
     conversion.snippet = constant_edit(selected, &paths, &conversion);
     conversion
+}
+
+/// The rows inside a string do not show its whitespace and key order, which a conversion does not restore.
+fn string_difference(Selection { changed, attributes, .. }: &Selection) -> StringDifference {
+    let Documents { old, new, .. } = &changed.reviewed.documents;
+    let mut difference = StringDifference::OnlyTypes;
+    for attribute in attributes.iter().filter(|attribute| !attribute.is_spurious()) {
+        let path = attribute.path();
+        let unquoted = |side: &Document| Some(side.raw(path.find(side)?).replace(['"', '\'', '\\'], ""));
+        let is_inexact = changed.change.printed.inexact_paths.contains(path);
+        if unquoted(old) != unquoted(new) {
+            return StringDifference::Reformatted;
+        }
+        if is_inexact || attribute.difference.really_changes() == ReallyChanges::Yes {
+            difference = StringDifference::Other;
+        }
+    }
+    difference
 }
 
 fn is_scalar(attribute: &CausalAttribute) -> bool {
@@ -108,7 +133,7 @@ fn constant_edit(selected: &Selection, paths: &[Path], conversion: &TypeConversi
         return None;
     }
 
-    let edit = Restoration { selected, is_undo: false }.edit(paths);
+    let edit = Restoration { selected, is_undo: !selected.are_spurious() }.edit(paths);
     edit.is_literal.then_some(edit)
 }
 
@@ -189,7 +214,8 @@ fn may_omit_instances(changed: &ChangedAttributes) -> bool {
     without_instances(&change.address) != change.address || !module_of(&change.address).is_empty()
 }
 
-/// Whether every value that another instance has on both sides has the same mismatch. A document only has to change.
+/// Whether every value that another instance has on both sides has the same mismatch. A document only has to gain or
+/// lose quotes alike, as its length tells.
 fn is_retyped_alike(plan: &ReviewedPlan, own: ChangeId, other: ChangeId, paths: &[Path]) -> bool {
     if own == other {
         return true;
@@ -209,6 +235,11 @@ fn is_retyped_alike(plan: &ReviewedPlan, own: ChangeId, other: ChangeId, paths: 
         if is_lossless_at(&own, path) {
             return had_same_type && is_lossless_at(&other, path);
         }
-        other.old.raw(old) != other.new.raw(new)
+        other.old.raw(old) != other.new.raw(new) && grows(&own, path) == grows(&other, path)
     })
+}
+
+fn grows(Documents { old, new, .. }: &Documents, path: &Path) -> bool {
+    let [before, after] = [old, new].map(|side| path.find(side).map(|node| side.raw(node).len()));
+    before < after
 }

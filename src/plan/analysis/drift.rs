@@ -5,7 +5,7 @@ use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
 use crate::plan::values::known::Values;
 use crate::report::{AssessedDifference, ReviewedResource};
-use crate::schema::ChangeKind;
+use crate::schema::{Cause, ChangeKind};
 use json_diff::json::Document;
 use json_diff::path::{Path, Step};
 use std::cell::OnceCell;
@@ -44,8 +44,12 @@ impl Drift {
         let is_as_recorded = || asked.get(&name).is_some_and(|value| value.fits(recorded()));
         let is_undone =
             || self.differences.iter().any(|other| is_reverse(other, difference)) && is_as_before();
-        let has_drifted = self.differences.iter().any(|other| other.path.0.first() == path.0.first());
-        has_drifted && (is_undone() || is_as_recorded())
+        // The first refresh turns nulls into empty values, which explains no other difference.
+        let has_drifted = self.differences.iter().any(|other| {
+            other.path.0.first() == path.0.first()
+                && !matches!(other.cause, Cause::Empty | Cause::NullMissing)
+        });
+        is_undone() || (has_drifted && is_as_recorded())
     }
 }
 
