@@ -217,6 +217,12 @@ impl AppliedFacts {
         self.roots.iter().filter_map(mistyped_at).flatten().collect()
     }
 
+    /// Whether the API server rejects a manifest's value, or one inside it, for its type.
+    pub fn rejects(&self, path: &Path, value: Cursor) -> bool {
+        let attribute = self.facts.root.along(path).flatten().last();
+        attribute.is_some_and(|attribute| !mistyped(attribute, path, value).is_empty())
+    }
+
     /// The conditions on the value at a path, on its ancestors and on the values inside it.
     fn conditions_at(&self, path: &Path) -> impl Iterator<Item = &EvaluatedCondition> {
         let meets = |(step, other): (&Step, &Step)| {
