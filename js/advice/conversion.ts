@@ -90,7 +90,7 @@ function ofExpression(values: readonly ConvertedValue[], { tool, externalModule 
 }
 
 /** Such as "Write `a` and `b` as strings and `c` as a number". */
-function writeText(values: readonly ConvertedValue[]): string {
+export function writeText(values: readonly ConvertedValue[]): string {
   const phrases = [...groupBy(values, typeOf)].map(([type, group]) => {
     const names = codeList(group.map(({ label }) => label));
     return `${names} as ${group.length === 1 ? `a ${type}` : `${type}s`}`;

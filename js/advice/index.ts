@@ -4,8 +4,10 @@ import type { Advice, Situation, Stack } from "../generated/types.js";
 import type { Fix } from "../model/fix.js";
 import { code, codeList, sentences } from "../text/phrases.js";
 import { GENERIC_ADVICE, TOOL_ADVICE } from "../tools/index.js";
+import { isDynamic, languageAdvice } from "../tools/pulumi.js";
 import { ACTIONS } from "./actions.js";
 import { CAUSES } from "./causes.js";
+import { DYNAMIC, DYNAMIC_VARIANTS } from "./dynamic.js";
 import { editing } from "./edit.js";
 import { MOVES } from "./moves.js";
 import { OWNERS } from "./owners.js";
@@ -22,16 +24,21 @@ const TEMPLATES: Templates = {
   ...REVIEWS,
   ...VALUES,
   ...CAUSES,
+  ...DYNAMIC,
 };
+
+const DYNAMIC_TEMPLATES: Templates = { ...TEMPLATES, ...DYNAMIC_VARIANTS };
 
 /** Turns the core's structured advice into a fix, worded for the stack's tool. */
 export function fixOf(advice: Advice, stack: Stack | undefined): Fix {
   const { situation, kind, when, recurring, primary, notable, grade, resource, externalModule } = advice;
-  const { ignoreOption, ...general } = TOOL_ADVICE[stack?.tool.id ?? ""] ?? GENERIC_ADVICE;
+  const { ignoreOption, ...general } =
+    languageAdvice(resource.type) ?? TOOL_ADVICE[stack?.tool.id ?? ""] ?? GENERIC_ADVICE;
   const tool = ignoreOption && !resource.isExternal ? { ...general, ignoreOption } : general;
   const target = { ...resource, cli: stack?.tool.cli ?? "", version: stack?.version ?? null };
 
-  const template = TEMPLATES[situation.name] as (situation: Situation, context: AdviceContext) => Wording;
+  const templates = isDynamic(resource.type) ? DYNAMIC_TEMPLATES : TEMPLATES;
+  const template = templates[situation.name] as (situation: Situation, context: AdviceContext) => Wording;
   const context = { ...advice, tool, target };
   const wording = template(situation, context);
   const { reading, text, more, steps = [], cost = "", snippets = [], avoids } = wording;

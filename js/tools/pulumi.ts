@@ -53,6 +53,23 @@ export const PULUMI: ToolAdvice = {
   planAgain: () => shell("pulumi preview"),
 };
 
+const inPython = (snippets: Snippet[] = []): Snippet[] =>
+  snippets.filter(({ language }) => language === "python");
+
+const PULUMI_PYTHON: ToolAdvice = {
+  ...PULUMI,
+  syntax: PYTHON,
+  ignoreOption: (properties) => `ignore_changes=${pathList(properties, PYTHON)}`,
+  assign: (target, edit) => inPython(assign(target, edit)),
+  ignore: (target, properties) => inPython(PULUMI.ignore?.(target, properties)),
+};
+
+/** Only the type of a dynamic resource reveals the program's language. */
+export const languageAdvice = (type: string): ToolAdvice | undefined =>
+  type.startsWith("pulumi-python:dynamic") ? PULUMI_PYTHON : undefined;
+
+export const isDynamic = (type: string): boolean => /^pulumi-(?:nodejs|python):dynamic/.test(type);
+
 function unknownAdvice({ action }: AdviceTarget, names: string, { source, canTarget }: UnknownValue): Prose {
   const unknown = `The value of ${names} is unknown during the preview`;
   const more = `\`pulumi up\` compares the real value, and ${action === "replace" ? "may keep the resource" : "may skip this update"} if it is the same.`;

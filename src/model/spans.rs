@@ -33,6 +33,8 @@ pub struct SideSpans {
     /// With `is_state`: the differences that the provider found in `state`, if it lists them. Other values that the program did not
     /// edit count as unchanged.
     pub state_diff: Option<Vec<(Path, DiffKind)>>,
+    /// With `is_state`: the inputs that only `old` has. Against the state, they would look like outputs.
+    pub removed_inputs: Vec<String>,
     /// Whether `new` includes outputs, so that an output missing from it was removed.
     pub new_has_outputs: bool,
 }

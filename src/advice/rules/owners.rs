@@ -4,7 +4,6 @@ use crate::advice::attributes::ChangedAttributes;
 use crate::advice::situation::{Advice, Situation};
 use crate::plan::{CausalAttribute, Diagnosis};
 use crate::schema::Action;
-use crate::tools::pulumi::engine::language;
 use json_diff::path::Step;
 
 /// Another resource of the plan manages the same setting.
@@ -31,13 +30,15 @@ pub fn other_name(changed: &ChangedAttributes) -> Option<Advice> {
 
 /// Unchanged inputs are missing from the state, and the user is the provider's author.
 pub fn unreturned(changed: &ChangedAttributes) -> Option<Advice> {
-    let is_author = language(&changed.change.r#type).is_some() || !changed.change.pulumi.calls.is_empty();
+    let is_author = changed.change.is_dynamic() || !changed.change.pulumi.calls.is_empty();
     if !is_author || !changed.attributes.iter().all(|attribute| attribute.is_unreturned) {
         return None;
     }
 
     let selected = changed.select(&|_| true)?;
-    Some(selected.fix(Situation::Unreturned { properties: selected.properties() }, true))
+    let has_secret = !selected.are_spurious();
+    let situation = Situation::Unreturned { properties: selected.properties(), has_secret };
+    Some(selected.fix(situation, !has_secret).recurring())
 }
 
 /// A reference holds the ID of an object that is destroyed. Restoring or ignoring it would leave it dangling.
@@ -100,6 +101,7 @@ pub fn uncontrolled(changed: &ChangedAttributes) -> Option<Advice> {
     let is_imported = changed.is_imported();
     let selected = changed.select(&|attribute| match attribute.diagnosis {
         _ if changed.is_read_only(attribute) || !changed.is_addressable(attribute) => false,
+        _ if changed.survives_ignoring(attribute) => false,
         Diagnosis::NotReadBack => true,
         _ if attribute.is_security_setting || changed.reviewed.has_three_sides() => false,
         Diagnosis::Managed => true,

@@ -72,6 +72,11 @@ pub fn reads_empty(changed: &ChangedAttributes) -> Option<Advice> {
 
 /// The tool reports a change between equal values.
 pub fn equal_values(changed: &ChangedAttributes) -> Option<Advice> {
+    // Beside an edit, the other keys that a dynamic provider names suggest no bug.
+    if changed.change.is_dynamic() && changed.attributes.iter().any(|each| !changed.needs_provider(each)) {
+        return None;
+    }
+
     let is_preview = changed.change.tool.diffs_on_apply;
     let is_provider = changed.change.is_provider();
     advise(changed, Diagnosis::NoVisibleChange, |properties| {

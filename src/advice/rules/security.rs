@@ -1,6 +1,7 @@
 //! Rules for the changes to credentials and security settings whose undo may lower protection or restore a grant. They give the
 //! usual reading, but no snippet that would undo or hide the change. An edit that none of them explains gets no advice.
 
+use super::dynamic::is_code;
 use crate::advice::attributes::{ChangedAttributes, Selection, has_mask};
 use crate::advice::situation::{Advice, Situation, ValueSource};
 use crate::advice::subject::Subject;
@@ -38,6 +39,7 @@ pub fn secret_changed(changed: &ChangedAttributes) -> Option<Advice> {
     let old = &changed.reviewed.documents.old;
     let selected = select(changed, &[Diagnosis::Changed], &|attribute| {
         !changed.change.has_elided_values()
+            && !is_code(attribute)
             && changed.reviewed.documents.old_side().is_unset(attribute.path()) == Truth::No
             && !has_mask(old, attribute.path())
             && changed.is_secret(attribute, Masking::is_marked_site)

@@ -55,6 +55,8 @@ pub struct PlanMetadata {
     pub has_unknown_reason: bool,
     /// The input lists only keys that differ, so a key missing from the new side is not assumed to be an output.
     pub counts_removed_keys: bool,
+    /// The keys of a state that were inputs, and are no longer set. Sorted.
+    pub removed_inputs: Vec<String>,
     /// Set if the input omits unchanged values, so that a missing one may be set.
     pub gaps: Option<Rc<Gaps>>,
     /// The input is a line diff that does not show the parents of some keys.

@@ -23,14 +23,16 @@
 //! Invariant: this is the last step that can revise an assessment, and a revision goes into both `attributes` and `differences`.
 //! Findings, reasons and advice are derived from those two, and would otherwise contradict each other.
 
-use super::analyzed::{CausalAttribute, Diagnosis, OtherOwner, ResourceAnalysis};
+use super::analyzed::{CausalAttribute, Diagnosis, InputChange, OtherOwner, ResourceAnalysis};
 use super::causal::causal_differences;
 use super::diagnosis::Diagnoser;
 use super::drift::Drift;
 use super::grouping::grouping_keys;
 use super::reassess::{is_generated, mark_moved_values, shared_doubt};
+use super::weak_evidence::{drop_unproven_changes, drop_weak_causes};
 use crate::diff::decide::limits;
 use crate::explain::Assessment;
+use crate::model::engine_keys::PROVIDER_CODE;
 use crate::model::{ATTRIBUTES, ChangeValues, Dependency, ResourceChange, Section, SideSpans};
 use crate::plan::ReviewedPlan;
 use crate::plan::graph::fixpoint::PlanInputs;
@@ -40,7 +42,7 @@ use crate::plan::values::known::{KnownValue, Values, identities_in};
 use crate::report::{AssessedDifference, FindingFilter, ReviewedResource};
 use crate::schema::{Action, Cause, ChangeKind, Classification, Finding, Group, GroupingKeys, ReallyChanges};
 use json_diff::json::Document;
-use json_diff::path::Path;
+use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
 use json_diff::sort::Gather;
 use std::collections::BTreeMap;
@@ -87,6 +89,7 @@ impl ReviewedPlan {
         let mut differences = reviewed.assess_differences();
         let causal = causal_differences(change, self.happens(index), reviewed, &differences);
         let mut attributes = self.with_evidence(index, reviewed, causal);
+        let has_weak_cause = drop_weak_causes(change, &reviewed.documents, &mut attributes);
         self.find_sources(index, reviewed, &mut attributes);
         if change.section == Section::Planned && !self.has_happened(change) && self.is_modified(index) {
             self.diagnose(index, reviewed, &mut attributes);
@@ -103,7 +106,7 @@ impl ReviewedPlan {
             } else {
                 None
             };
-            let revised = attribute.revised(change, &reviewed.documents.old).or(doubt);
+            let revised = attribute.revised(change, &reviewed.documents).or(doubt);
             if let Some(revised) = &revised {
                 attribute.difference.assessment = revised.clone();
             }
@@ -129,8 +132,9 @@ impl ReviewedPlan {
                 None
             };
 
-        let security = self.review_security(index, self.happens(index), reviewed, &differences);
-        ResourceAnalysis { differences, attributes, grouping, security }
+        let mut security = self.review_security(index, self.happens(index), reviewed, &differences);
+        drop_unproven_changes(change, &reviewed.documents, &differences, &attributes, &mut security.changes);
+        ResourceAnalysis { differences, attributes, grouping, security, has_weak_cause }
     }
 
     /// Turns differences into causes with evidence from drift and prior inputs. `find_sources` and `diagnose` fill in the rest.
@@ -154,8 +158,11 @@ impl ReviewedPlan {
                 .and_then(value)
                 .is_some_and(|prior| value(&documents.new) == Some(prior));
             let is_unreturned = is_same_input && difference.kind == ChangeKind::Add;
-            let differs_from_state =
-                is_same_input && !is_unreturned && difference.really_changes() == ReallyChanges::Yes;
+            // The state keeps a dynamic provider's old code until the next update.
+            let differs_from_state = is_same_input
+                && !is_unreturned
+                && difference.really_changes() == ReallyChanges::Yes
+                && difference.property() != PROVIDER_CODE;
             let reverts_drift = differs_from_state
                 || drift.as_ref().is_some_and(|drift| drift.is_reverted(&difference, &documents.new, &asked));
 
@@ -172,6 +179,9 @@ impl ReviewedPlan {
                 may_be_unedited: false,
                 is_masked: difference.site.is_none_or(|site| {
                     reviewed.explained.masking.reason(&reviewed.decision().context(site)).is_some()
+                }),
+                input: prior_inputs.as_ref().map_or(InputChange::Edited, |prior| {
+                    input_change(prior, &documents.new, &difference.path)
                 }),
                 is_unreturned,
                 difference,
@@ -316,6 +326,18 @@ impl ReviewedPlan {
 
 fn raw_at<'d>(document: &'d Document, path: &Path) -> Option<&'d str> {
     path.find(document).map(|node| document.raw(node))
+}
+
+/// An index may refer to the state, so the whole list must look the same.
+fn input_change(prior: &Document, new: &Document, path: &Path) -> InputChange {
+    let keys = Path(path.0.iter().take_while(|step| matches!(step, Step::Key(_))).cloned().collect());
+    if raw_at(prior, &keys) != raw_at(new, &keys) {
+        InputChange::Edited
+    } else if raw_at(new, path).is_some_and(|json| json.contains(pulumi_value::MASK)) {
+        InputChange::Masked
+    } else {
+        InputChange::Unchanged
+    }
 }
 
 fn changes_each_run(change: &ResourceChange, difference: &AssessedDifference) -> bool {

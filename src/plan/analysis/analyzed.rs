@@ -3,7 +3,7 @@
 use crate::plan::id::ChangeId;
 use crate::providers::quirks::{AttributeFact, Conflict};
 use crate::report::AssessedDifference;
-use crate::schema::{Classification, GroupingKeys, ReallyChanges, SecurityChange};
+use crate::schema::{ChangeKind, Classification, GroupingKeys, ReallyChanges, SecurityChange};
 use json_diff::path::Path;
 
 #[derive(Default)]
@@ -22,6 +22,19 @@ pub struct ResourceAnalysis {
     pub attributes: Vec<CausalAttribute>,
     pub grouping: Option<GroupingKeys>,
     pub security: SecurityReview,
+    /// Whether a difference that is not among `attributes` may be the cause after all.
+    pub has_weak_cause: bool,
+}
+
+/// How an input compares with the previous one, where a provider compares it with the state instead.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum InputChange {
+    /// It differs, or the previous one is not known.
+    Edited,
+    /// It is the same, or was never set.
+    Unchanged,
+    /// Both have a mask, and are otherwise the same.
+    Masked,
 }
 
 /// An attribute whose difference causes the action, with evidence from the plan.
@@ -41,6 +54,7 @@ pub struct CausalAttribute {
     pub other_owner: Option<OtherOwner>,
     /// The property under which the cloud API returns this value.
     pub other_name: Option<String>,
+    pub input: InputChange,
     /// Missing only from state: the provider did not return the input.
     pub is_unreturned: bool,
     /// The value changes on every run, like `timestamp()`: it is unknown but depends on no resource.
@@ -58,6 +72,15 @@ impl CausalAttribute {
 
     pub fn is_spurious(&self) -> bool {
         self.difference.really_changes().is_spurious()
+    }
+
+    /// Whether both sides have a value, and a normalizer equates them.
+    pub fn differs_in_form(&self) -> bool {
+        let AssessedDifference { class, kind, suggested, .. } = self.difference;
+        let is_similar = class == Classification::Different
+            && suggested.is_some()
+            && self.difference.really_changes() == ReallyChanges::Unknown;
+        !matches!(kind, ChangeKind::Add | ChangeKind::Delete) && (self.is_spurious() || is_similar)
     }
 
     pub fn is_unknown(&self) -> bool {

@@ -1,6 +1,7 @@
 //! Projects a resource's analysis onto the list of causes that a report gives.
 
 use super::analyzed::{CausalAttribute, Diagnosis};
+use super::weak_evidence::is_old_only;
 use crate::model::address::{is_data_source, module_of};
 use crate::model::{ATTRIBUTES, ConfigSyntax, ProviderChange, ResourceChange};
 use crate::plan::ReviewedPlan;
@@ -99,8 +100,14 @@ impl ReviewedPlan {
             return false;
         }
 
-        // What is true of every candidate is no guess.
+        // Whichever keys a dynamic provider names, a row lists the edited inputs, and a block the old outputs.
         let attributes = self.causal_attributes(index);
+        let lists_keys = !attributes.is_empty() || !change.printed.gaps.listed.keys.is_empty();
+        if change.is_dynamic() && lists_keys && attributes.iter().all(is_old_only) {
+            return true;
+        }
+
+        // What is true of every candidate is no guess.
         let are_all_spurious = change.printed.valueless_changes.is_empty()
             && attributes.iter().all(CausalAttribute::is_spurious);
         if are_all_spurious || attributes.iter().any(|attribute| attribute.fact.is_some()) {

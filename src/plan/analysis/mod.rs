@@ -24,3 +24,4 @@ mod setting_side;
 pub mod spelling;
 mod targets;
 pub mod verdicts;
+mod weak_evidence;

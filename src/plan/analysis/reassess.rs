@@ -2,6 +2,7 @@
 
 use super::analyzed::{CausalAttribute, Diagnosis};
 use super::spelling::respelled_keys;
+use super::weak_evidence::is_uncompared;
 use crate::diff::decide::Documents;
 use crate::diff::equivalence::is_generated_value;
 use crate::explain::Assessment;
@@ -15,13 +16,23 @@ use json_diff::pulumi_value;
 
 impl CausalAttribute {
     /// The assessment that the plan's evidence supports, if it has any.
-    pub(in crate::plan) fn revised(&self, change: &ResourceChange, old: &Document) -> Option<Assessment> {
+    pub(in crate::plan) fn revised(
+        &self,
+        change: &ResourceChange,
+        documents: &Documents,
+    ) -> Option<Assessment> {
         use ReallyChanges::{No, ProbablyNot, Unknown, Yes};
         let AssessedDifference { class, cause, .. } = self.difference;
         let is_replaced = change.stated_action() == Some(Action::Replace);
         let other_owner = if self.is_spurious() { None } else { self.other_owner };
+        let Documents { old, new, .. } = documents;
+        let has_mask =
+            || self.path().find(new).is_some_and(|node| new.raw(node).contains(pulumi_value::MASK));
 
         let revised = match class {
+            _ if self.is_unreturned && has_mask() => {
+                Assessment::new(Unknown, "The input is masked, so it may have changed.")
+            }
             _ if self.is_unreturned => Assessment::new(No, "The input is unchanged."),
             _ if self.other_name.is_some() => {
                 Assessment::new(No, "The state has this value under another name.")
@@ -40,6 +51,7 @@ impl CausalAttribute {
                 Assessment::new(Unknown, "Equivalent only if the cloud API added the removed value.")
             }
             Classification::Masked if change.has_elided_values() => Unknown.into(),
+            Classification::Masked if is_uncompared(change, documents, &self.difference) => Unknown.into(),
             // The tool saw both values.
             Classification::Masked => Yes.into(),
             _ if self.changes_each_run && is_generated(old, self.path()) => ProbablyNot.into(),

@@ -174,7 +174,7 @@ impl ReviewedPlan {
         let verdict = match attribute_verdicts.max() {
             _ if is_read => ReallyChanges::Unknown,
             Some(ReallyChanges::Yes) => ReallyChanges::Yes,
-            _ if change.has_unseen_changes() => ReallyChanges::Unknown,
+            _ if change.has_unseen_changes() || self.analysis(index).has_weak_cause => ReallyChanges::Unknown,
             // The real cause may be invisible.
             Some(ReallyChanges::No) if change.has_unmarked_cause() => ReallyChanges::ProbablyNot,
             None if change.has_elided_values() => ReallyChanges::Unknown,

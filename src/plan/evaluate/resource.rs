@@ -25,7 +25,7 @@
 
 use super::certainty::certainty;
 use super::listed_state::listed_state;
-use super::state_values::with_state_values;
+use super::state_values::{with_removed_inputs, with_state_values};
 use crate::credentials::SecretList;
 use crate::diff::decide::{
     Documents, NewIs, PlanMetadata, ResourceDecision, StatedChanges, Upstream, limits,
@@ -217,6 +217,10 @@ fn plan_metadata(
         has_unknown_reason: change.has_unknown_reason || change.has_unseen_changes(),
         gaps: documents.gaps.clone(),
         counts_removed_keys: plan.sides == ComparedSides::Printed,
+        removed_inputs: match &change.values {
+            ChangeValues::Pair(sides) => sides.removed_inputs.clone(),
+            _ => Vec::new(),
+        },
     }
 }
 
@@ -275,13 +279,15 @@ pub fn documents(plan: &Plan, change: &ResourceChange, limits: Limits) -> Result
     let state = if needs_state { read(sides.state)? } else { None };
     // Without old inputs, nothing counts as edited.
     let inputs_span = if sides.old == sides.state { sides.new } else { sides.old };
-    let inputs = if sides.state_diff.is_some() { read(inputs_span)? } else { None };
+    let needs_inputs = sides.state_diff.is_some() || !sides.removed_inputs.is_empty();
+    let inputs = if needs_inputs { read(inputs_span)? } else { None };
 
     // The provider may have compared some paths with the state, and others with the old inputs.
     let resolved = || with_state_values(old.as_ref()?, new.as_ref()?, state.as_ref()?, sides, limits);
     let listed =
         || listed_state([old.as_ref()?, inputs.as_ref()?, new.as_ref()?], sides.state_diff.as_ref()?, limits);
-    let old = resolved().or_else(listed).or(old);
+    let completed = || with_removed_inputs(old.as_ref()?, inputs.as_ref()?, &sides.removed_inputs, limits);
+    let old = resolved().or_else(listed).or_else(completed).or(old);
 
     let overlay = |side: Option<Document>, mask: Option<&Document>| match mask {
         Some(mask) if json::holds_true(mask, mask.root()) => {

@@ -42,6 +42,28 @@ pub fn with_state_values(
     edits.apply(limits)
 }
 
+/// The state with the old values of the removed inputs, which it may lack, or hold without their secret marks.
+pub fn with_removed_inputs(
+    state: &Document,
+    inputs: &Document,
+    names: &[String],
+    limits: Limits,
+) -> Option<Document> {
+    let [mut in_state, mut in_inputs] = [state, inputs].map(PathFinder::new);
+
+    let mut edits = InputEdits { old: state, edits: Vec::new(), extended: BTreeSet::new() };
+    for name in names {
+        let steps = [Step::Key(name.clone())];
+        let Some(node) = in_inputs.find(&steps) else { continue };
+        let input = RecordedValue { state: inputs, node };
+        match in_state.find(&steps) {
+            Some(stored) => edits.replace(stored, &input),
+            None => edits.insert(state.root(), name, &input),
+        }
+    }
+    edits.apply(limits)
+}
+
 /// A value in the state.
 struct RecordedValue<'d> {
     state: &'d Document,

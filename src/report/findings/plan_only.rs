@@ -5,7 +5,7 @@ use crate::diff::decide::{self, Documents, PlanMismatch, ResourceDecision};
 use crate::explain;
 use crate::report::differences::AssessedDifference;
 use crate::report::explained_decision::ExplainedDecision;
-use crate::schema::{Cause, Classification, Finding, MaskReason, ReallyChanges, ShownValue};
+use crate::schema::{Cause, Classification, Finding, MaskReason, OldIs, ReallyChanges, ShownValue};
 use json_diff::json::{Document, LineIndex, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, ValueType};
 use json_diff::path::Path;
@@ -70,7 +70,9 @@ pub fn finding(
 
     let name = path.to_string();
     let replacement_note = if *forces_replace { " Forces replacement." } else { "" };
+    let is_output = decision.options.old_is == Some(OldIs::State) && old.is_some() && new.is_none();
     let message = match cause {
+        _ if is_output => format!("`{name}` is in the state, but is not an input."),
         Cause::WriteOnly => {
             format!("`{name}` is marked as changed, but the plan omits its value.{replacement_note}")
         }

@@ -9,9 +9,11 @@ use crate::schema::Format;
 use crate::syntax::Syntax;
 use crate::syntax::literal::{PrintedValue, parse_prefix};
 use crate::tools::common::builder::PlanBuilder;
+use crate::tools::common::text_plan::UNKNOWN;
 use json_diff::diagnostic::{Code, Span};
 use json_diff::diff::Side;
 use json_diff::json::{self, Document, Limits, Source, quoted};
+use std::collections::BTreeSet;
 
 /// A diff found in a log. Its sides are converted to JSON and appended to the source.
 pub struct PrintedDiff {
@@ -87,9 +89,14 @@ fn diff_lines(text: &str) -> Option<PrintedSides> {
     let mut unread = 0;
     // The old values count as state only if every line also prints a new value.
     let mut is_state = true;
+    // In a pipe, Pulumi prints each line as progress, and again under `Diagnostics:`.
+    let mut seen = BTreeSet::new();
 
     for line in text.split(['\n', '\r']) {
         let Some((_, rest)) = line.split_once("DIFF ") else { continue };
+        if !seen.insert(rest.trim_end()) {
+            continue;
+        }
         match values(rest) {
             Some((key, before, after)) => {
                 is_state &= after.is_some();
@@ -124,6 +131,9 @@ const MISSING: [&str; 4] = ["<missing>", "missing", "<undefined>", "undefined"];
 fn value(text: &str) -> Option<(Option<String>, &str)> {
     if let Some(missing) = MISSING.iter().find(|word| text.starts_with(**word)) {
         return Some((None, text.get(missing.len()..)?));
+    }
+    if let Some(rest) = text.strip_prefix("<pulumi.output.Unknown object") {
+        return Some((Some(UNKNOWN.to_owned()), rest));
     }
     let value = parse_prefix(text).ok().filter(|value| value.writer.warnings.is_empty())?;
     Some((Some(value.writer.json), text.get(value.length..)?))

@@ -50,6 +50,12 @@ impl Inputs {
         self.old.keys().any(|name| !self.new.contains_key(name))
     }
 
+    /// The inputs that the program no longer sets. A null only declares an output.
+    fn removed(&self, builder: &PlanBuilder) -> Vec<String> {
+        let set = self.old.iter().filter(|(_, span)| !builder.is_null(**span));
+        set.map(|(name, _)| name).filter(|name| !self.new.contains_key(*name)).cloned().collect()
+    }
+
     /// Converts a top-level property name to a path. Some providers report paths instead.
     fn path(&self, name: &str) -> Path {
         if self.has(name) { Path(vec![Step::Key(name.to_owned())]) } else { path(name) }
@@ -122,6 +128,9 @@ impl DiffReasons {
         if values.state.is_none() || language(r#type).is_some() {
             // A dynamic provider receives only the state.
             values.is_state = values.state.is_some();
+            if values.is_state && has_inputs && values.new.is_some() {
+                values.removed_inputs = inputs.removed(builder);
+            }
             return;
         }
 

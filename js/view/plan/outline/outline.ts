@@ -10,6 +10,7 @@ import { isEditedRead } from "../../../model/rows.js";
 import { actionRank } from "../../../model/verdict.js";
 import { countBy, groupBy, type NonEmpty } from "../../../text/collections.js";
 import { configuredPath } from "../../../text/names.js";
+import { isDynamic } from "../../../tools/pulumi.js";
 import { areNewAssets } from "../../template/assets.js";
 import { symbolOf } from "../../values/attribute.js";
 import { foldedRows } from "../../values/attributes.js";
@@ -295,6 +296,8 @@ function similarityKey(resource: Resource): string {
     isOnlyNamed(resource),
     impactKey(resource),
     securityKey(resource),
+    // Equal rows may come from an edit in one dynamic resource, and from the state in another.
+    isDynamic(resource.type) && resource.fixes[0]?.kind,
     ...new Set(causes),
   ].join("\n");
 }

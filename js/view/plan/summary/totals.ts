@@ -119,6 +119,14 @@ export function headlineOf(
   return namesGaps ? `No known ${changes} (incomplete)` : "Incomplete, changes unknown";
 }
 
+/** Whether an output differs only in masks, and the tool does not say that it changes. */
+const isUncompared = (output: Resource): boolean =>
+  hasAction(output) &&
+  output.happens === null &&
+  output.counts.masked > 0 &&
+  output.counts.real + output.counts.unknown === 0 &&
+  output.reallyChanges === "unknown";
+
 /** Counts what the totals leave out, such as "2 changed outputs". */
 export function otherChanges(
   plan: Pick<PlainPlan, "resources" | "outputs" | "declarations" | "drift" | "stacks" | "diagnostics">,
@@ -127,7 +135,8 @@ export function otherChanges(
   const providers = resources.filter((each) => each.isDefaultProvider && hasAction(each)).length;
   const protections = sumBy(stacks, ({ removedProtections = [] }) => removedProtections.length);
   const reads = resources.filter(isEditedRead).length;
-  const changed = outputs.filter(hasAction).length;
+  const uncompared = outputs.filter(isUncompared).length;
+  const changed = outputs.filter(hasAction).length - uncompared;
   const declarations = listedDeclarations(plan).length;
   const drifted = drift.filter(hasAction).length;
   return [
@@ -136,6 +145,7 @@ export function otherChanges(
     reads > 0 && `${pluralize(reads, "read")} with changed inputs`,
     declarations > 0 && pluralize(declarations, "changed declaration"),
     changed > 0 && pluralize(changed, "changed output"),
+    uncompared > 0 && `${pluralize(uncompared, "secret output")} not comparable`,
     drifted > 0 && pluralize(drifted, "drifted resource"),
     diagnostics.some(({ code }) => code === "plan-actions") && "actions to invoke",
   ].filter((text) => text !== false);

@@ -72,7 +72,8 @@ fn is_unique_to_pulumi(line: MarkedLine) -> bool {
 
     banner(line.content).is_some_and(|(command, _)| command.starts_with("Previewing"))
         || line.content.starts_with("[urn=urn:pulumi:")
-        || line.content.starts_with("pulumi:pulumi:Stack ")
+        // In a pipe, the stack's row also repeats each line that a dynamic provider prints.
+        || (line.content.starts_with("pulumi:pulumi:Stack ") && !line.content.contains(" DIFF "))
         || TextStep::from_header(line).is_some_and(is_step)
         || is_marked_row()
 }

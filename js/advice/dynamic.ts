@@ -1,0 +1,127 @@
+// Templates for Pulumi's dynamic providers. Such a provider has no version of its own, and its `diff` compares the new
+// inputs with the state. It may come from a library, so an edit of the input is offered wherever one works.
+
+import type { FixedProperty, Situation } from "../generated/types.js";
+import type { Prose } from "../model/fix.js";
+import { namesIn, sentences } from "../text/phrases.js";
+import { writeText } from "./conversion.js";
+import { editing } from "./edit.js";
+import { PREVIEWS } from "./previews.js";
+import { REVIEWS } from "./reviews.js";
+import { type AdviceContext, ignoreOptionText, type Templates } from "./template.js";
+import { clause, VALUES } from "./values.js";
+
+type OwnDiff = Extract<Situation, { name: "OwnDiff" }>;
+
+const DIFF = "the provider's `diff`";
+const UPDATE_ONCE = "have `diff` ask for an update instead of a replacement";
+const HIDES_ROTATION = "Skipping a secret in `diff` would hide its rotation.";
+
+const it = (properties: readonly FixedProperty[]): string => (properties.length > 1 ? "them" : "it");
+
+export const DYNAMIC = {
+  OwnDiff: (situation, context) => {
+    const { rewritten, unreturned, outputs, equal, rivals, hasCode, hasSecret } = situation;
+    const [first, ...others] = [
+      rewritten.length > 0 && normalizing(situation, context),
+      unreturned.length > 0 && returning(unreturned, hasSecret, context),
+      outputs.length > 0 && skipping(outputs),
+      equal.length > 0 && comparing(equal),
+      hasCode && CODE,
+    ].filter((prose) => prose !== false);
+
+    const rest = others.flatMap(({ reading, text, more }) => [reading, text, more]);
+    const doubt = rivals.length > 0 && `This update may also come from ${namesIn(rivals)}.`;
+    return {
+      reading: first?.reading,
+      text: first?.text ?? "",
+      more: sentences(first?.more, ...rest, doubt),
+    };
+  },
+} satisfies Partial<Templates>;
+
+/** These take the place of the templates that would upgrade the provider, or ignore an unchanged input. */
+export const DYNAMIC_VARIANTS: Partial<Templates> = {
+  Unreturned: ({ properties, hasSecret }, context) => returning(properties, hasSecret, context),
+  EqualInputs: () => ({
+    text: `Unless a secret or the provider's code changed, print both sides in ${DIFF} to find the key that differs.`,
+    more: "The old side is the state, with the outputs.",
+  }),
+  ProbableDefault: ({ properties, canIgnore }, { tool }) => ({
+    reading: `The state has no ${namesIn(properties)}.`,
+    text: `If the object already has the new value, have ${DIFF} assume that value for a missing key.`,
+    more: canIgnore && `If you cannot edit the provider, add ${ignoreOptionText(properties, tool)}.`,
+  }),
+  Drift: (situation, context) => ({
+    ...VALUES.Drift(situation, context),
+    more: `If the service sets the value, allow for that in ${DIFF}: ignoring changes only restores the old input.`,
+  }),
+  ReadsEmpty: ({ properties }) => ({
+    reading: `The state holds ${namesIn(properties)} as empty.`,
+    text: "If the object has the value, return it from the provider's `create`, `update` and `read` methods.",
+    more: "Otherwise, applying reverts this drift.",
+  }),
+  SecurityAdded: (situation, context) => ({ ...REVIEWS.SecurityAdded(situation, context), more: false }),
+  SecretChanged: (situation, context) => ({
+    ...REVIEWS.SecretChanged(situation),
+    more: sentences(
+      "If you did not change it, the state holds another form: return the input itself from `create` and `update`.",
+      context.target.action === "replace" && `While the state has that form, ${UPDATE_ONCE}.`,
+      HIDES_ROTATION,
+    ),
+  }),
+  ValuelessUpdate: () => ({ text: "Run `pulumi preview --json` to compare the inputs with the state." }),
+  ValuelessCause: () => ({ ...PREVIEWS.ValuelessCause(), more: false }),
+};
+
+function normalizing(situation: OwnDiff, context: AdviceContext): Prose {
+  const { rewritten, otherMismatches, isEquivalent, mayBeEdited } = situation;
+  const names = namesIn(rewritten);
+  const inState = `the state holds ${it(rewritten)} in another form`;
+  const alsoFor = otherMismatches.length > 0 ? `, also for ${namesIn(otherMismatches)}` : "";
+  const workaround = workaroundText(situation, context);
+
+  return {
+    reading: mayBeEdited
+      ? `If you did not edit ${names}, ${inState}.`
+      : `You did not change ${names}, but ${inState}.`,
+    text: `${isEquivalent ? "Normalize" : "If the forms mean the same, normalize"} both sides in ${DIFF}${alsoFor}.`,
+    more:
+      workaround && `If you ${mayBeEdited ? "did, or " : ""}cannot edit the provider, ${clause(workaround)}.`,
+  };
+}
+
+/** Without a snippet, so that the workaround does not look like the fix. */
+function workaroundText({ conversion, edit }: OwnDiff, context: AdviceContext): string {
+  if (conversion !== null && conversion.inString === null) return writeText(conversion.values);
+  if (edit === null) return "";
+
+  const plain: AdviceContext = { ...context, tool: { ...context.tool, assign: () => [] } };
+  return editing(edit, plain, ({ set }) => ({ text: set })).text;
+}
+
+const returning = (properties: FixedProperty[], hasSecret: boolean, { target }: AdviceContext): Prose => ({
+  text: `Return ${namesIn(properties)} from the provider's \`create\` and \`update\` methods.`,
+  more: sentences(
+    target.action === "replace" && `While the state lacks ${it(properties)}, ${UPDATE_ONCE}.`,
+    hasSecret && HIDES_ROTATION,
+  ),
+});
+
+function skipping(outputs: FixedProperty[]): Prose {
+  const isInsideInput = outputs.some(({ steps }) => steps.length > 1);
+  return {
+    reading: `Neither the old inputs nor the new ones have ${namesIn(outputs)}.`,
+    text: `Skip ${it(outputs)} in ${DIFF}, unless that would hide ${isInsideInput ? "drift" : "an intended rotation"}.`,
+  };
+}
+
+const comparing = (equal: FixedProperty[]): Prose => ({
+  reading: `The input and the state agree on ${namesIn(equal)}.`,
+  text: `In ${DIFF}, compare by content, and list only the keys that differ in \`replaces\`.`,
+});
+
+const CODE: Prose = {
+  reading: "`__provider` is the provider's serialized code, with the values that it captures.",
+  text: `Leave it out of \`replaces\` in ${DIFF}, so that \`update\` stores the new code.`,
+};
