@@ -1,6 +1,7 @@
 // Templates for objects that only change their address.
 
 import type { MoveDoubt, MoveOutcome } from "../generated/types.js";
+import { shortAddress } from "../text/names.js";
 import { code, codeList, sentences } from "../text/phrases.js";
 import { pluralize } from "../text/strings.js";
 import type { Templates, Wording } from "./template.js";
@@ -22,7 +23,7 @@ const DOUBTS: Record<MoveDoubt, string> = {
 };
 
 export const MOVES = {
-  Renamed: ({ moves, own: [move], outcome }, { tool, target, grade }) => {
+  Renamed: ({ moves, own: [move], component, outcome }, { tool, target, grade }) => {
     const objects = moves.length === 1 && outcome.avoids <= 1 ? "object" : "objects";
     const isStated = grade === "certain" || outcome.doubt !== null || move === undefined;
     const conditions = [
@@ -30,13 +31,17 @@ export const MOVES = {
       ...(tool.move === undefined ? ["your tool can rename a resource"] : []),
     ];
     const condition = conditions.length === 0 ? "Declare" : `If ${conditions.join(" and ")}, declare`;
+    const effect = component
+      ? `on the component ${code(shortAddress(component.to))}, whose children inherit the alias`
+      : `to keep the existing ${objects}`;
+    const declare = outcome.doubt === "source-declared" ? tool.moveInState : tool.move;
     return withOutcome(outcome, {
-      text: `${condition} the rename to keep the existing ${objects}.`,
+      text: `${condition} the rename ${effect}.`,
       cost:
         grade === "certain"
           ? ""
           : "Skip this if they are unrelated: the new resource would take over the old object and its data.",
-      snippets: (outcome.doubt === "source-declared" ? tool.moveInState : tool.move)?.(target, moves),
+      snippets: declare?.(target, component ? [component] : moves),
     });
   },
   Refactored: ({ to }) => ({

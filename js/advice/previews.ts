@@ -39,6 +39,10 @@ export const PREVIEWS = {
     more: "Its outputs are unknown until then, so the preview assumes that they change. If they do not, `pulumi up` keeps this resource.",
     snippets: updateOnly(source),
   }),
+  DeletedWithSource: () => ({
+    reading: "It depends on a resource whose replacement deletes first, so Pulumi deletes both.",
+    text: "Avoid that replacement.",
+  }),
   SameName: () => ({
     text: "Delete the old object first.",
     more: "Both have the same name, so otherwise the creation can fail, or the deletion can remove the new object.",
@@ -89,8 +93,8 @@ export const PREVIEWS = {
     providers === null
       ? {
           reading: "The provider is replaced or switched, and its resources follow.",
-          text: `In ${DETAILS}, look for a \`pulumi:providers:\` step, and undo the change to its settings.`,
-          more: MAY_BE_UNKNOWN,
+          text: "Undo the change to its settings, such as the region.",
+          more: sentences("A default provider takes them from the stack's configuration.", MAY_BE_UNKNOWN),
         }
       : {
           reading: `The provider changes${fromTo(providers)}, which can force replacement if their settings, such as the region or cluster, differ.`,

@@ -32,8 +32,10 @@ export function meets(resource: Resource, condition: GateCondition): boolean {
     case "destroy":
       return action === "delete" || mayBeReplaced;
     case "update":
-      // A whole `pulumi up` passes no gate that its preview stops.
-      return action === "update" || reasons.includes("previewed-update");
+      // A whole `pulumi up` passes no gate that either of its halves stops.
+      return (
+        action === "update" || reasons.includes("previewed-update") || reasons.includes("applied-update")
+      );
     case "any":
       // Every plan reads the data source of a `check` block.
       return action !== "no-op" && !(action === "read" && reasons.includes("read_because_check_nested"));

@@ -72,7 +72,9 @@ export const isDynamic = (type: string): boolean => /^pulumi-(?:nodejs|python):d
 
 function unknownAdvice({ action }: AdviceTarget, names: string, { source, canTarget }: UnknownValue): Prose {
   const unknown = `The value of ${names} is unknown during the preview`;
-  const more = `\`pulumi up\` compares the real value, and ${action === "replace" ? "may keep the resource" : "may skip this update"} if it is the same.`;
+  const mayCascade = action === "replace" && (source === null || !canTarget);
+  const exception = mayCascade ? "Unless its source is deleted first, " : "";
+  const more = `${exception}\`pulumi up\` compares the real value, and ${action === "replace" ? "may keep the resource" : "may skip this update"} if it is the same.`;
   if (source === null) return { reading: `${unknown}.`, text: "Check where the program gets it.", more };
   return {
     reading: `${unknown}, because it comes from ${code(shortAddress(source.address))}.`,

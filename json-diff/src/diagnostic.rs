@@ -263,6 +263,8 @@ codes! {
     PlanText "plan-text" Note;
     /// The input may omit the changes that a replacement or a changed attribute causes in other resources.
     PlanDependents "plan-dependents" Note;
+    /// The input cannot show which resources are deleted.
+    PlanDeletions "plan-deletions" Note;
     /// Without the resource schemas, an update may be a replacement that the input does not mark.
     PlanUnchecked "plan-unchecked" Note;
     /// Pulumi could not ask a provider about an update, which may therefore be a replacement.

@@ -4,6 +4,7 @@
 //! is marked `primary`, and select nothing themselves.
 
 mod attributes;
+mod components;
 mod edit;
 mod ignore_paths;
 mod ordinary;

@@ -1,12 +1,13 @@
 //! Collects the advice for a plan's causes and resources.
 
+use super::components::{Rename, renamed_components};
 use super::rank::{Supersession, demote_partial_fixes, rank};
 use super::rules;
 use super::situation::{Advice, Situation};
 use super::subject::Subject;
 use super::unconfirmed::UnconfirmedMoves;
 use crate::plan::{ChangeId, ReviewedPlan, is_change};
-use crate::schema::PlanCause;
+use crate::schema::{AddressMove, PlanCause};
 use std::collections::BTreeMap;
 
 /// The advice for one plan. It keeps the results that several resources share.
@@ -15,6 +16,8 @@ pub struct PlanAdvice {
     pub causes: Vec<(PlanCause, Vec<Advice>)>,
     supersession: Supersession,
     unconfirmed: UnconfirmedMoves,
+    /// Built on first use.
+    components: Option<BTreeMap<ChangeId, Rename>>,
     /// The advice for the roots of cascades, which all their dependents inherit.
     roots: BTreeMap<ChangeId, Vec<Advice>>,
 }
@@ -29,7 +32,13 @@ impl PlanAdvice {
             causes.push((cause.clone(), Vec::from_iter(advice)));
         }
         let supersession = Supersession::new(plan.changes().len(), &causes);
-        PlanAdvice { causes, supersession, unconfirmed: UnconfirmedMoves::default(), roots: BTreeMap::new() }
+        PlanAdvice {
+            causes,
+            supersession,
+            unconfirmed: UnconfirmedMoves::default(),
+            components: None,
+            roots: BTreeMap::new(),
+        }
     }
 
     /// Returns the advice for a resource, best first.
@@ -43,8 +52,14 @@ impl PlanAdvice {
         let mut advice = rank(&subject, advice);
         self.supersession.apply(index, &mut advice);
         for each in &mut advice {
-            if let Situation::Renamed { is_unconfirmed, .. } = &mut each.situation {
+            if let Situation::Renamed { is_unconfirmed, component, .. } = &mut each.situation {
                 *is_unconfirmed = self.unconfirmed.contains(plan, each.change);
+
+                let components = self.components.get_or_insert_with(|| renamed_components(plan));
+                let Some(&rename) = components.get(&each.change) else { continue };
+                let [from, to] = rename.map(|id| plan.changes()[id].address.clone());
+                each.resource.address.clone_from(&from);
+                *component = Some(AddressMove { from, to });
             }
         }
         advice

@@ -16,6 +16,9 @@ const WORST_CASE: &str = "This is the worst case: the input does not show all ba
 
 const UNSEEN_PROVIDER: &str = "This is the worst case: the input does not show the provider's safeguards";
 
+const UNCONFIRMED_PROTECTION: &str =
+    "`protect` stops this only if it is already deployed, and Pulumi runs without `--ignore-protect`";
+
 static DELETED: LazyLock<Disposal> = LazyLock::new(Disposal::default);
 
 /// `reuses_name` tells whether a new object takes over the old one's name.
@@ -78,6 +81,9 @@ pub fn deletion_stake(
         note = Some(with_sentence(note, UNSEEN_PROVIDER));
     } else if is_assumed && ending == Ending::Deleted && holds_data == HoldsData::Surely {
         note = Some(with_sentence(note, WORST_CASE));
+    }
+    if ending == Ending::Deleted && settings.change.pulumi.has_unconfirmed_protection {
+        note = Some(with_sentence(note, UNCONFIRMED_PROTECTION));
     }
 
     let snapshot = worst.snapshot_from.as_ref().and_then(|name| settings.prior(name).pop());

@@ -72,6 +72,7 @@ pub fn renamed(subject: &Subject) -> Option<Advice> {
         to,
         is_external,
         is_unconfirmed: false,
+        component: None,
         needs,
         outcome,
     }))

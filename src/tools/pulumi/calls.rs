@@ -155,6 +155,12 @@ impl<'d> Call<'d> {
         self.asked("preview").is_some_and(Cursor::is_true)
     }
 
+    /// Whether it changes an object, which no preview does.
+    pub fn is_applied(self) -> bool {
+        matches!(self.method, ProviderMethod::Create | ProviderMethod::Update | ProviderMethod::Delete)
+            && !self.is_preview()
+    }
+
     /// Whether it reads a resource already in state.
     pub fn is_refresh(self) -> bool {
         self.method == ProviderMethod::Read && self.has_old()

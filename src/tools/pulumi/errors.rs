@@ -2,10 +2,13 @@
 
 use super::stacks::STACK;
 use super::urn;
+use crate::model::ResourceChange;
+use crate::schema::Action;
 use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
 use indexmap::IndexSet;
 use json_diff::diagnostic::{Code, Problem, Span};
+use std::rc::Rc;
 
 const MAX_NAMED: usize = 5;
 
@@ -30,6 +33,19 @@ pub fn protection_problem(protected: &NamedResources, span: Option<Span>) -> Opt
         format!("Pulumi stopped, because `protect` prevents a deletion or replacement{}", protected.clause());
     let note = "Undo the change, or turn `protect` off in an update of its own.";
     (!protected.is_empty()).then(|| Problem::new(Code::PlanIncomplete, message, span).with_note(note))
+}
+
+/// For a run in which the engine refuses nothing. It may have `--ignore-protect`, and text also shows a lock for an option
+/// that is set too late, so `protect` is no safeguard.
+pub fn distrust_protection(changes: &mut [ResourceChange]) {
+    for change in changes {
+        let is_destroyed = matches!(change.stated_action(), Some(Action::Delete | Action::Replace));
+        if is_destroyed && change.settings.contains_key("protect") {
+            Rc::make_mut(&mut change.settings).remove("protect");
+            // The engine never checks an object that it has already replaced.
+            change.pulumi.has_unconfirmed_protection = change.deposed.is_none();
+        }
+    }
 }
 
 /// The resources that a message is about, as Pulumi's table names them.
@@ -91,6 +107,12 @@ impl RunErrors {
 
     pub fn is_empty(&self) -> bool {
         self.count == 0
+    }
+
+    pub fn check_protection(&self, changes: &mut [ResourceChange]) {
+        if self.protected.is_empty() {
+            distrust_protection(changes);
+        }
     }
 
     pub fn report(&self, builder: &mut PlanBuilder) {

@@ -47,6 +47,7 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     builder.is_past =
         events().filter_map(|event| event.get("summaryEvent")).last().is_some_and(is_successful_update);
     steps.push_changes(builder);
+    errors.check_protection(&mut builder.changes);
 
     let mut unchecked = UncheckedUpdates::default();
     events().filter_map(|event| event.get("diagnosticEvent")).for_each(|each| unchecked.add_diagnostic(each));

@@ -27,6 +27,10 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
         let message = "the provider log ends in the middle of a run, so changes may be missing";
         builder.report(Code::PlanIncomplete, message, None);
     }
+    if !resources.iter().flat_map(|resource| &resource.calls).any(|call| call.is_applied()) {
+        let message = "the provider log of a preview does not show deletions; `pulumi preview --json` does";
+        builder.report(Code::PlanDeletions, message, None);
+    }
     if resources.iter().any(|resource| has_repeated_diffs(resource)) {
         let message = "the log contains repeated calls for the same resource; the last response is used";
         builder.report(Code::PlanSeveral, message, None);

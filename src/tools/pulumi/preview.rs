@@ -55,6 +55,7 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     }
     errors.report(builder);
     steps.push_changes(builder);
+    errors.check_protection(&mut builder.changes);
     builder.problems.extend(unchecked.mark(&mut builder.changes));
     builder.stacks.values_mut().for_each(|stack| stack.omits_unchanged = true);
     builder.report_plan_count(roots.len());

@@ -32,6 +32,7 @@ pub struct ResourceState {
     pub id: Option<Span>,
     /// The ID, if the object was replaced and is pending deletion. It shares its replacement's URN.
     pub deposed_id: Option<String>,
+    pub parent: Option<String>,
     pub dependencies: Vec<Dependency>,
     /// Outputs declared secret, even if their values are unmarked.
     pub secret_outputs: Vec<String>,
@@ -53,6 +54,8 @@ pub enum StateMark {
     Tainted,
     /// Its creation or last update failed.
     Failed,
+    /// Deleted ahead of its replacement.
+    PendingReplacement,
     /// Deletion is blocked.
     Protected,
     /// Deleting the resource retains the cloud object.
@@ -72,7 +75,7 @@ pub enum StateMark {
 /// Tests a state for a flag.
 type MarkTest = fn(Cursor) -> bool;
 
-const MARKS: [(StateMark, MarkTest); 9] = [
+const MARKS: [(StateMark, MarkTest); 10] = [
     // Events omit `viewOf`. The provider of Terraform modules puts its views in the module `tf`.
     (StateMark::View, |state| {
         state.has("viewOf") || state.text_of("type").is_some_and(|r#type| r#type.contains(":tf:"))
@@ -90,6 +93,7 @@ const MARKS: [(StateMark, MarkTest); 9] = [
     }),
     (StateMark::Tainted, |state| state.flag("taint")),
     (StateMark::Failed, |state| state.elements_of("initErrors").next().is_some()),
+    (StateMark::PendingReplacement, |state| state.flag("pendingReplacement")),
     (StateMark::Protected, |state| state.flag("protect")),
     (StateMark::Retained, |state| state.flag("retainOnDelete")),
 ];
@@ -113,6 +117,7 @@ impl ResourceState {
                 .filter(|span| builder.source.slice(*span) != "{}"),
             id: state.get("id").map(Cursor::span),
             deposed_id: deposed_id(state),
+            parent: state.text_of("parent"),
             dependencies: dependencies(builder, state),
             secret_outputs: state.texts("additionalSecretOutputs"),
             marked_outputs: Vec::new(),

@@ -168,6 +168,10 @@ impl PreviewStep {
         old == Some(true) && new == Some(false)
     }
 
+    fn replaces_without_diff(&self) -> bool {
+        self.op == "replace" && self.reasons.is_empty() && self.reasons.diffs.is_empty()
+    }
+
     fn has_property_dependencies(&self) -> bool {
         let state = self.new.as_ref().or(self.old.as_ref());
         state.is_some_and(|state| state.dependencies.iter().any(|link| link.property.is_some()))
@@ -291,6 +295,7 @@ impl Steps {
             let order = order(&steps);
             let is_imported = steps.iter().any(|step| step.action() == Some(Action::Import));
             let is_reimported = steps.iter().any(|step| step.op == "import-replacement");
+            let skips_diff = steps.iter().any(PreviewStep::replaces_without_diff);
             let Some(step) = merged(steps) else { continue };
             // Stack outputs may still be unknown.
             if step.r#type == STACK && step.new.as_ref().is_none_or(|new| new.outputs.is_some()) {
@@ -315,6 +320,9 @@ impl Steps {
             if is_reimported {
                 change.other_reasons = vec![IMPORT_REASON];
             }
+            change.pulumi.is_deleted_with_source = skips_diff
+                && order == Some(ReplaceOrder::DeleteFirst)
+                && !change.other_reasons.contains(&"trigger");
             builder.changes.push(change);
         }
         assign_stacks(builder);
@@ -364,7 +372,17 @@ impl Steps {
 fn order(steps: &[PreviewStep]) -> Option<ReplaceOrder> {
     let is_part =
         |step: &&PreviewStep| step.role() == StepRole::Old || step.action() == Some(Action::Replace);
-    replace_order(steps.iter().filter(is_part).map(PreviewStep::role))
+    replace_order(steps.iter().filter(is_part).map(PreviewStep::role)).or_else(|| flagged_order(steps))
+}
+
+/// The half that runs first flags the old state before the `replace` step is printed. Only a failed update leaves both flags.
+fn flagged_order(steps: &[PreviewStep]) -> Option<ReplaceOrder> {
+    let old = steps.iter().find(|step| step.op == "replace")?.old.as_ref()?;
+    match (old.deposed_id.is_some(), old.has(StateMark::PendingReplacement)) {
+        (true, false) => Some(ReplaceOrder::CreateFirst),
+        (false, true) => Some(ReplaceOrder::DeleteFirst),
+        _ => None,
+    }
 }
 
 /// Infers the replacement order. The `replace` step follows whichever half runs first.
@@ -403,7 +421,8 @@ fn resource_change(
 ) -> ResourceChange {
     let (old, new) = (step.old.as_ref(), step.new.as_ref());
     let action = step.action();
-    let is_same = action == Some(Action::NoOp);
+    // A refresh sends no new inputs.
+    let is_same = action == Some(Action::NoOp) || step.role() == StepRole::Refresh;
     let is_replaced = action == Some(Action::Replace);
     let inputs = Inputs {
         old: members(builder, old.and_then(|old| old.inputs)),
@@ -439,6 +458,7 @@ fn resource_change(
         dependencies: new.or(old).map(|state| state.dependencies.clone()).unwrap_or_default(),
         pulumi: PulumiDetails {
             provider_change: changed_provider(builder, old, new),
+            parent: new.or(old).and_then(|state| state.parent.clone()),
             undisplayed_paths: undisplayed_paths(old, new),
             ..PulumiDetails::default()
         },

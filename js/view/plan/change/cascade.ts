@@ -14,7 +14,7 @@ import { totalFolded } from "../../values/folded.js";
 import { collapse, MIN_COLLAPSED, resourceSet } from "../outline/collapse.js";
 import type { ChangeOptions } from "../outline/options.js";
 import type { ChangeGroup } from "../outline/outline.js";
-import { mayLoseData, nameList, objectNameOf, resourceHeading } from "../resource/labels.js";
+import { isOfPulumi, mayLoseData, nameList, objectNameOf, resourceHeading } from "../resource/labels.js";
 import { actionTotals } from "../summary/totals.js";
 import { dependentReader, hasOwnEdits, revisedIds } from "./dependents.js";
 
@@ -36,10 +36,11 @@ interface TreePosition {
   depth: number;
 }
 
-export const LINK_TEXT: Partial<Record<Link["kind"], string>> = {
-  trigger: "replace_triggered_by",
-  provider: "provider",
-};
+/** The option that links a resource to another, in the word of its tool. */
+export function linkText(resource: Resource, kind: Link["kind"]): string {
+  if (kind === "trigger") return isOfPulumi(resource) ? "replaceWith" : "replace_triggered_by";
+  return kind === "provider" ? kind : "";
+}
 
 /**
  * Builds the tree of the resources that a group affects. `root` represents all roots of the group. Returns null if
@@ -147,7 +148,7 @@ function parentsIn(
   const parents = resource.parents.flatMap(({ from, property, kind }) =>
     throughReads(lookup(resource, from), lookup).map((parent) => ({
       resource: parent,
-      via: property ?? LINK_TEXT[kind] ?? "",
+      via: property ?? linkText(resource, kind),
       isDirect: parent === lookup(resource, from),
     })),
   );

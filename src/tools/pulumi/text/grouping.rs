@@ -31,11 +31,10 @@ impl<'r, 't> StepGroup<'r, 't> {
         self.0.iter().copied().max_by_key(rank).unwrap_or(self.0[0])
     }
 
-    /// Whether the preview of a `pulumi up` shows only an update in place.
-    pub fn is_previewed_as_update(&self) -> bool {
-        let previewed = || self.0.iter().filter(|step| !step.is_applied);
-        previewed().any(|step| step.op == "update")
-            && previewed().all(|step| step.action() != Some(Action::Replace))
+    /// Whether one half of a `pulumi up`, the preview or the update, shows only an update in place.
+    pub fn is_only_updated(&self, is_applied: bool) -> bool {
+        let half = || self.0.iter().filter(|step| step.is_applied == is_applied);
+        half().any(|step| step.op == "update") && half().all(|step| step.action() != Some(Action::Replace))
     }
 
     /// Whether the totals count this resource under `op`.

@@ -62,6 +62,8 @@ pub struct TextStep<'t> {
     pub changes_provider: bool,
     /// The old and new reference in a `[provider: …]` line.
     pub providers: Option<(&'t str, &'t str)>,
+    /// The reference in a `[provider=…]` line, or the new one of `providers`.
+    pub provider: Option<&'t str>,
     /// Each table row is a distinct resource, whereas progress lines repeat.
     pub is_table_row: bool,
     /// Whether the step is of an update, rather than of a preview.
@@ -184,6 +186,8 @@ impl<'t> TextStep<'t> {
             self.changes_provider = true;
             self.providers = references.split_once(" => ");
         }
+        self.provider =
+            self.provider.or(inner.strip_prefix("[provider=")).or(self.providers.map(|(_, new)| new));
     }
 
     fn set_urn(&mut self, urn: &'t str) {
@@ -264,7 +268,7 @@ fn split_status<'t>(
             "" => "same",
             _ => ROW_OPERATIONS.iter().find(|(sign, ..)| is_table_row && *sign == marker)?.1,
         };
-        Some((cells.split(if is_table_row { "  " } else { " " }).next()?, op, ""))
+        Some((cells.split("  ").next()?, op, ""))
     })
 }
 

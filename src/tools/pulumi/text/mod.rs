@@ -15,7 +15,7 @@ mod summary;
 mod update;
 mod values;
 
-use super::errors::protection_problem;
+use super::errors::{distrust_protection, protection_problem};
 use super::preview::PARTIAL_PREVIEW;
 use super::profile::PROFILE;
 use super::urn;
@@ -149,11 +149,18 @@ fn read_run<'t>(
         update::merge(&mut groups, group_steps(applied));
     }
     let first_change = plan.changes.len();
-    let mut damage = changes::push_changes(plan, run, &groups, stack);
+    let mut unchecked = run.unchecked.clone();
+    let mut damage = changes::push_changes(plan, run, &groups, stack, &mut unchecked);
+    for updates in [&unchecked].into_iter().chain(applied.map(|applied| &applied.unchecked)) {
+        let warning = updates.mark(&mut plan.changes[first_change..]);
+        plan.problems.extend(warning);
+    }
+
+    if halves.iter().all(|half| half.protected.is_empty()) {
+        distrust_protection(&mut plan.changes[first_change..]);
+    }
 
     for (half, failure) in halves.into_iter().zip([Code::PlanIncomplete, Code::ApplyFailed]) {
-        let unchecked = half.unchecked.mark(&mut plan.changes[first_change..]);
-        plan.problems.extend(unchecked);
         if half.partial_warning.is_some() {
             plan.report(Code::PreviewPartial, PARTIAL_PREVIEW, half.partial_warning);
         }

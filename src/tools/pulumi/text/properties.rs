@@ -280,7 +280,8 @@ impl<'t> PropertyParser<'_, 't> {
         }
         self.depth -= 1;
 
-        self.next_if(|next| is_closing(next.content));
+        // In a list, the brace is indented like the contents, and a bracket closes the list.
+        self.next_if(|next| is_closing(next.content) && next.content.starts_with('}'));
         files
     }
 }

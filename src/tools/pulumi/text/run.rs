@@ -35,6 +35,8 @@ pub struct TextRun<'t> {
     /// One of [`COMMANDS`], or empty.
     pub command: &'t str,
     pub stack: Option<&'t str>,
+    /// The name of the stack's own resource, from a progress line without a symbol.
+    pub stack_resource: Option<&'t str>,
     /// Whether the first step is known to be included.
     pub has_start: bool,
     pub blocks: Vec<TextStep<'t>>,
@@ -260,7 +262,8 @@ impl<'t> RunScanner<'t> {
             return true;
         }
 
-        let Some(row) = self.row_without_marker(line, span).or_else(|| self.row(line)) else { return false };
+        let row = self.row_without_marker(line, span).or_else(|| self.row(line));
+        let Some(row) = row.or_else(|| self.unchanged_progress_row(line)) else { return false };
         if self.run.totals.is_some() {
             self.finish_run();
         }
@@ -292,12 +295,29 @@ impl<'t> RunScanner<'t> {
         let layout = match self.section {
             RunSection::Table => RowLayout::Table,
             _ if line.marker.is_empty() => return None,
-            RunSection::Other if !self.run.command.is_empty() && self.run.totals.is_none() => {
-                RowLayout::Progress
-            }
+            _ if self.is_in_progress() => RowLayout::Progress,
             _ => RowLayout::Unknown,
         };
         TextStep::from_row(line, layout)
+    }
+
+    fn is_in_progress(&self) -> bool {
+        self.section == RunSection::Other && !self.run.command.is_empty() && self.run.totals.is_none()
+    }
+
+    /// Most progress lines without a symbol are messages. They matter only for the stack's name and for `protect`.
+    fn unchanged_progress_row(&mut self, line: MarkedLine<'t>) -> Option<TextStep<'t>> {
+        if !line.marker.is_empty() || !self.is_in_progress() {
+            return None;
+        }
+
+        let row = TextStep::from_row(line, RowLayout::Progress)?;
+        // `pulumi:pulumi:Stack (shop-dev):` heads diagnostics.
+        if row.r#type == STACK && diagnostics_heading(line).is_none() {
+            self.run.stack_resource = row.name.split(' ').next();
+        }
+        let changes_protection = row.keys().any(|key| key == "protect");
+        changes_protection.then_some(row)
     }
 
     fn push_block(&mut self, block: TextStep<'t>) {

@@ -44,7 +44,10 @@ pub fn performs(run: &TextRun, preview: &TextRun) -> bool {
 /// The name of the stack's own resource, which includes the project's.
 fn stack_resource_name<'t>(run: &TextRun<'t>) -> Option<&'t str> {
     let mut steps = run.blocks.iter().chain(&run.rows);
-    steps.find(|step| step.r#type == STACK && !step.name.is_empty()).map(|step| step.name)
+    steps
+        .find(|step| step.r#type == STACK && !step.name.is_empty())
+        .map(|step| step.name)
+        .or(run.stack_resource)
 }
 
 fn changed_steps(run: &TextRun) -> Vec<String> {
