@@ -32,7 +32,9 @@ export function converting(conversion: TypeConversion, context: AdviceContext): 
     ),
     more: sentences(
       input === null && source !== null && `It comes from ${code(source.address)}.`,
-      !isReformatted && `If you changed a variable's type or ${BUILDER}, undo that instead.`,
+      !isReformatted &&
+        (context.tool.retypedStringAdvice ??
+          `If you changed a variable's type or ${BUILDER}, undo that instead.`),
     ),
   };
 }

@@ -32,6 +32,7 @@ export const PULUMI: ToolAdvice = {
   ignoreOption: (properties) => `ignoreChanges: ${pathList(properties, TYPESCRIPT)}`,
   translate,
   unknownAdvice,
+  retypedStringAdvice: "If you changed how the value is read or the string is built, undo that too.",
   syntax: TYPESCRIPT,
   assign,
   ignore: (_, properties) =>

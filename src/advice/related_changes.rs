@@ -1,8 +1,8 @@
 //! Finds the changes that force nothing, but that an undo of a replacement must include to stay valid.
 
 use crate::diff::decide::Documents;
-use crate::model::{ATTRIBUTES, Truth};
-use crate::plan::{CausalAttribute, is_derived};
+use crate::model::{ATTRIBUTES, ResourceChange, Truth};
+use crate::plan::{CausalAttribute, is_derived, is_named_by_step};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Classification, ReallyChanges};
 use crate::syntax::cursor::Cursor;
@@ -14,7 +14,7 @@ pub const MAX_OTHER_CHANGES: usize = 20;
 /// Returns the paths that belong to the forcing attributes, such as the definition of a renamed key, or the pod labels that a
 /// selector must match.
 pub fn related_changes(
-    r#type: &str,
+    change: &ResourceChange,
     reviewed: &ReviewedResource,
     differences: &[AssessedDifference],
     attributes: &[&CausalAttribute],
@@ -41,11 +41,14 @@ pub fn related_changes(
         }
 
         // A selector need not have every label, so the copies of an added value can stay. A Job cannot update its pod labels.
-        let can_stay = string_at(&documents.old, path).is_none() && !r#type.starts_with("kubernetes_job");
+        let can_stay =
+            string_at(&documents.old, path).is_none() && !change.r#type.starts_with("kubernetes_job");
         let is_copy =
             !can_stay && attributes.iter().any(|attribute| is_same_edit(documents, path, attribute.path()));
-        let is_part_of_alias =
-            is_alias && difference.really_changes() != ReallyChanges::Yes && !is_noise(documents, path);
+        let is_part_of_alias = is_alias
+            && difference.really_changes() != ReallyChanges::Yes
+            && !is_noise(documents, path)
+            && is_named_by_step(change, path);
         (is_copy || is_part_of_alias).then(|| path.clone())
     });
     related.take(MAX_OTHER_CHANGES).collect()

@@ -1,6 +1,6 @@
 //! The types whose replacement is the routine way to deploy code. `RoutineType` is the schema of `data/impact/routine.json`.
 
-use super::quirks::{fold_name, short_type};
+use super::quirks::{bridged_type, fold_name, short_type};
 use crate::syntax::cursor::Cursor;
 use json_diff::json::NodeKind;
 use serde::Deserialize;
@@ -48,7 +48,9 @@ struct SourcedClaim {
 impl RoutineType {
     pub fn of(name: &str) -> Option<&'static RoutineType> {
         let name = short_type(name);
-        TYPES.iter().find(|each| each.types.iter().any(|listed| *listed == name))
+        let find = |name: &str| TYPES.iter().find(|each| each.types.iter().any(|listed| listed == name));
+        // An upload relaxes the data-loss gate, so only its listed spellings count.
+        find(&name).or_else(|| find(&bridged_type(&name)?).filter(|routine| routine.upload_key.is_none()))
     }
 
     pub fn is_version(name: &str) -> bool {

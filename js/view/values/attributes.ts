@@ -35,10 +35,12 @@ export function foldedRows(
   folding: Partial<Folding> = {},
 ): FoldedRows {
   const rows = [...rowsOf(resource)].sort((a, b) => displayRank(a) - displayRank(b));
+  const isReplaced = happensTo(resource).action === "replace";
   return foldRows(rows, resource, {
     limit: limitOf("attributes", options),
     showsAll: options.verbose,
-    isNewObject: happensTo(resource).action === "replace",
+    isNewObject: isReplaced,
+    hasUnknownCause: isReplaced && resource.because.length === 0,
     listsChangedSecrets: options.tool?.appliesPlan === true,
     ...folding,
   });

@@ -4,6 +4,7 @@ use crate::advice::situation::{Advice, Situation};
 use crate::advice::subject::{Subject, properties_at};
 use crate::diff::decide::SiteDecision;
 use crate::model::Truth;
+use crate::plan::is_regenerated_name;
 use crate::schema::{Action, Event};
 use json_diff::path::{Path, Step};
 
@@ -87,7 +88,11 @@ fn forced(subject: &Subject, situation: Situation) -> Advice {
         let path = Path(vec![Step::Key(name.clone())]);
         let is_empty = reviewed.documents.sides().iter().all(|side| side.is_zero(&path) == Truth::Yes);
         let can_force = reviewed.type_facts.as_ref().and_then(|facts| facts.can_force(&path));
-        !is_empty && can_force != Some(false)
+        let differences = subject.plan.analysis(subject.index).differences.iter();
+        let is_result = differences
+            .filter(|each| path.contains(&each.path))
+            .all(|each| is_regenerated_name(subject.change, &reviewed.documents, &each.path));
+        !is_empty && !is_result && can_force != Some(false)
     });
     advice
 }

@@ -405,7 +405,7 @@ fn events(change: &ResourceChange, action: Action, plan: &ReviewedPlan) -> Vec<E
 }
 
 /// Whether the input lists a path as changed, or has no such list.
-fn is_named_by_step(change: &ResourceChange, path: &Path) -> bool {
+pub fn is_named_by_step(change: &ResourceChange, path: &Path) -> bool {
     let Some(changed) = change.changed_paths.as_ref().filter(|_| change.tool.diffs_on_apply) else {
         return true;
     };

@@ -3,7 +3,7 @@
 pub mod caches;
 mod counterparts;
 pub mod routine;
-mod rows;
+pub mod rows;
 mod short_rows;
 mod statements;
 mod successors;

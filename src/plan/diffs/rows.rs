@@ -231,7 +231,7 @@ fn provider_row(change: &ResourceChange, reviewed: &ReviewedResource) -> Option<
 }
 
 /// Finds `identifier`, `name`, or an attribute that is named after the type, such as `function_name` or `bucket`.
-fn name_path(resource: Cursor, r#type: &str) -> Option<Path> {
+pub fn name_path(resource: Cursor, r#type: &str) -> Option<Path> {
     let r#type = fold_name(r#type);
     // Lower is better: an identifier or a bucket, then a name.
     let rank = |key: &str| {

@@ -6,7 +6,8 @@
 use super::objects::Object;
 use crate::diff::compare::Differences;
 use crate::diff::decide::{Documents, ResourceDecision, SiteContext, SiteDecision};
-use crate::model::ATTRIBUTES;
+use crate::model::{ATTRIBUTES, Truth};
+use crate::plan::values::auto_names::is_generated;
 use crate::plan::values::known::KnownValue;
 use crate::providers::facts::Forcing;
 use crate::rules::{EqualityWord, Term, Word};
@@ -148,6 +149,13 @@ impl SlotWalk<'_> {
         is_removed && is_tracked
     }
 
+    /// An object keeps its generated name in a slot that asks for none.
+    fn keeps_name(&self, path: &Path) -> bool {
+        let SlotWalk { object, slot, .. } = *self;
+        is_generated(object.change, &object.documents.old, path) == Truth::Yes
+            && is_generated(slot.change, &slot.documents.new, path) == Truth::Yes
+    }
+
     /// Records the differences of two documents, which are the values at `base`.
     fn compare(
         &mut self,
@@ -168,7 +176,7 @@ impl SlotWalk<'_> {
         let mut recorded = BTreeSet::new();
         for (_, context) in decision.contexts(SiteDecision::has_effect) {
             let name = base.name().map_or_else(|| context.path().first_name(), str::to_owned);
-            if !is_wanted(&name) || !self.is_compared(&name) {
+            if !is_wanted(&name) || !self.is_compared(&name) || self.keeps_name(&context.path()) {
                 continue;
             }
             let Some((whole, path)) = self.whole_value(&context, base) else { continue };

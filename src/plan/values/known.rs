@@ -1,5 +1,6 @@
 //! Extracts the known values by which objects are recognized.
 
+use super::auto_names::has_generated_form;
 use crate::model::ATTRIBUTES;
 use crate::model::engine_keys::DEFAULTS;
 use crate::syntax::embedded::holds_json;
@@ -52,13 +53,11 @@ impl Values {
 
     /// Drops a name that Pulumi has made from the logical name and seven or eight random hexadecimal digits.
     pub fn drop_auto_name(&mut self, logical_name: &str) {
-        let is_generated = |text: &str| {
-            let suffix = text.strip_prefix(logical_name).unwrap_or_default().trim_start_matches(['-', '_']);
-            // Eight decimal digits may be a date.
-            let has_length = suffix.len() == 7 || (suffix.len() == 8 && suffix.contains(char::is_alphabetic));
-            has_length && suffix.bytes().all(|byte| byte.is_ascii_hexdigit())
-        };
-        self.0.retain(|_, value| !matches!(&value.texts[..], [only] if is_generated(only)));
+        self.0
+            .retain(|_, value| !matches!(&value.texts[..], [only] if has_generated_form(only, logical_name)));
+        if let Some(metadata) = self.0.get_mut("metadata") {
+            metadata.texts.retain(|text| !has_generated_form(text, logical_name));
+        }
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (&str, &KnownValue)> {

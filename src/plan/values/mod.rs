@@ -2,6 +2,7 @@
 
 mod access_holders;
 pub mod attribute_values;
+pub mod auto_names;
 pub mod caches;
 pub mod computed;
 pub mod digest;

@@ -38,6 +38,17 @@ pub fn evaluate(facts: &TypeFacts, root: &Path, old: &[Cursor], new: &[Cursor]) 
     evaluator.results
 }
 
+/// The changed attributes of a resource whose condition does not hold, and that nothing else makes forcing.
+pub fn updated_in_place(facts: &TypeFacts, [old, new]: [Cursor; 2]) -> Vec<Path> {
+    let is_plain = |attribute: &Attribute| !attribute.is(Trait::Forcing) && attribute.children.is_none();
+    let conditions = evaluate(facts, &Path::default(), &[old], &[new]).into_iter();
+    let unmet = conditions.filter(|condition| condition.result == ConditionResult::Update);
+    unmet
+        .map(|condition| condition.path)
+        .filter(|path| facts.root.along(path).flatten().all(is_plain))
+        .collect()
+}
+
 /// An attribute with its old and new value.
 #[derive(Clone, Copy)]
 struct Occurrence<'a> {

@@ -9,7 +9,10 @@ const IMMUTABLE: &str = "immutable";
 /// Returns an attribute's default as JSON, if it is the same in all `blocks`: the objects that have, or could have, the attribute.
 pub fn default_in<'a>(facts: &TypeFacts, attribute: &'a Attribute, blocks: &[Cursor]) -> Option<&'a str> {
     let usual = match attribute.default.as_deref()? {
-        r#""Managed by Terraform""# if facts.is_bridged => r#""Managed by Pulumi""#,
+        // The dynamic bridge, whose types are all in `index`, keeps Terraform's default.
+        r#""Managed by Terraform""# if facts.is_bridged && !facts.name.contains(":index:") => {
+            r#""Managed by Pulumi""#
+        }
         usual => usual,
     };
     let mut defaults = blocks.iter().map(|block| match attribute.name.as_str() {

@@ -4,7 +4,7 @@ use super::grouping::StepGroup;
 use super::heading::TextStep;
 use super::properties::{PrintedProperty, PropertyValue};
 use super::values::members;
-use crate::model::{Dependency, ProviderChange, ResourceChange};
+use crate::model::{ATTRIBUTES, Dependency, ProviderChange, ResourceChange};
 use crate::schema::{Action, LinkKind};
 use crate::tools::common::text_plan::UNKNOWN;
 use crate::tools::pulumi::unchecked::UncheckedUpdates;
@@ -25,39 +25,72 @@ pub struct LinkedStep {
     id: Option<String>,
     /// The URN of the new provider, if the provider changes.
     provider: Option<String>,
-    /// For each value that becomes unknown, its top-level property and its old string.
-    unknowns: Vec<(String, Option<String>)>,
+    unknowns: Vec<UnknownValue>,
+    /// Whether the resource's own ID becomes unknown, so that any other unknown value may be an output too.
+    lists_outputs: bool,
+}
+
+struct UnknownValue {
+    /// The top-level property.
+    property: String,
+    /// The old value, if it is a string.
+    old: Option<String>,
+    is_nested: bool,
+}
+
+impl UnknownValue {
+    /// The bridge may name the ID after the type, as in `securityGroupId`. Text cuts off a long value.
+    fn is_own_id(&self, r#type: &str, id: Option<&str>) -> bool {
+        let Some((id, old)) = id.zip(self.old.as_deref()) else { return self.property == "id" };
+        let renamed = format!("{}id", last_segment(r#type).to_ascii_lowercase());
+        let has_name = self.property == "id" || self.property.to_ascii_lowercase().ends_with(&renamed);
+        has_name && old.strip_suffix("...").map_or(old == id, |start| id.starts_with(start))
+    }
 }
 
 impl LinkedStep {
     pub fn new(change: usize, group: &StepGroup, properties: &[PrintedProperty]) -> LinkedStep {
         let mut unknowns = Vec::new();
         for entries in members(properties) {
-            collect_unknowns(entries[0].key, entries, &mut unknowns);
+            collect_unknowns(None, entries, &mut unknowns);
         }
+
+        let (main, id) = (group.main(), group.0.iter().find_map(|step| step.id));
+        let is_own_id = |value: &UnknownValue| value.is_own_id(main.r#type, id);
+        let lists_outputs = main.action() == Some(Action::Replace) && unknowns.iter().any(is_own_id);
+        if lists_outputs {
+            unknowns.retain(|value| !is_own_id(value) && !ATTRIBUTES.identities.contains(&value.property));
+        }
+
         LinkedStep {
             change,
-            id: group.0.iter().find_map(|step| step.id).map(str::to_owned),
+            id: id.map(str::to_owned),
             provider: group.0.iter().find_map(|step| urn::provider_in(step.providers?.1)),
             unknowns,
+            lists_outputs,
         }
     }
 
     fn old_values(&self) -> impl Iterator<Item = &str> {
-        self.unknowns.iter().filter_map(|(_, old)| old.as_deref())
+        self.unknowns.iter().filter_map(|value| value.old.as_deref())
+    }
+
+    fn may_be_output(&self, value: &UnknownValue) -> bool {
+        self.lists_outputs && !value.is_nested
     }
 }
 
-fn collect_unknowns(property: &str, entries: &[PrintedProperty], found: &mut Vec<(String, Option<String>)>) {
+fn collect_unknowns(parent: Option<&str>, entries: &[PrintedProperty], found: &mut Vec<UnknownValue>) {
+    let property = parent.unwrap_or(entries[0].key);
     for entry in entries.iter().filter(|entry| entry.marker != "-") {
         match entry.new_value.as_ref().unwrap_or(&entry.value) {
             PropertyValue::Json(UNKNOWN) => {
                 let old =
                     if let PropertyValue::String(old) = &entries[0].value { Some(old.clone()) } else { None };
-                found.push((property.to_owned(), old));
+                found.push(UnknownValue { property: property.to_owned(), old, is_nested: parent.is_some() });
             }
             PropertyValue::Container { children, .. } => {
-                members(children).for_each(|entries| collect_unknowns(property, entries, found));
+                members(children).for_each(|entries| collect_unknowns(Some(property), entries, found));
             }
             _ => {}
         }
@@ -149,12 +182,19 @@ fn link_unknowns(changes: &mut [ResourceChange], steps: &[LinkedStep], is_whole:
         });
 
         let mut sources = IndexMap::new();
-        for (property, old) in &step.unknowns {
-            let source = old.as_deref().and_then(|old| *by_id.get(last_segment(old))?).or(fallback);
-            sources.extend(source.map(|source| ((property, source), changes[source].address.clone())));
+        for value in &step.unknowns {
+            let owner = value.old.as_deref().and_then(|old| *by_id.get(last_segment(old))?);
+            // An output can repeat the ID of an updated resource, which stays known.
+            let source = if step.may_be_output(value) {
+                owner.filter(|owner| is_replaced(&changes[*owner]))
+            } else {
+                owner.or(fallback)
+            };
+            sources.extend(source.map(|source| ((&value.property, source), changes[source].address.clone())));
         }
 
         let change = &mut changes[step.change];
+        change.printed.lists_outputs = step.lists_outputs;
         for ((property, _), address) in sources {
             Rc::make_mut(&mut change.unknown).insert(property.clone());
             // The link is inferred, so it cannot prove that the value stays the same.
@@ -183,7 +223,7 @@ fn sole_independent_change(changes: &[ResourceChange], steps: &[LinkedStep]) -> 
     let mut independent = steps.iter().filter(|step| {
         let change = &changes[step.change];
         matches!(change.stated_action(), Some(Action::Create | Action::Update | Action::Replace))
-            && step.unknowns.is_empty()
+            && step.unknowns.iter().all(|value| step.may_be_output(value))
             && !change.follows_provider()
     });
     let first = independent.next()?;
