@@ -5,7 +5,7 @@
 use crate::secret_names::is_secret_data;
 use crate::syntax::cursor::Cursor;
 use crate::syntax::{self, yaml::kubernetes_json};
-use crate::tools::cloudformation::booleans::EqualBooleans;
+use crate::tools::cloudformation::values::booleans::EqualBooleans;
 use crate::tools::kubernetes::is_manifest;
 use json_diff::diagnostic::Span;
 use json_diff::json::{Document, Limits};

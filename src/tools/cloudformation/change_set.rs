@@ -1,13 +1,15 @@
 //! Reads the output of `aws cloudformation describe-change-set`, with or without `--include-property-values`, and the
 //! list of changes that the console shows.
 
-use super::difference::Differ;
-use super::emit::StackEmitter;
-use super::parameters::StackParameters;
-use super::profile::{PROFILE, REMOVED};
 use super::record::Record;
-use super::transition::{DELETION_POLICY, Definition, REPLACE_POLICY, Retention, Transition, Transitions};
-use super::value::Expr;
+use super::resource::emit::StackEmitter;
+use super::types::profile::{PROFILE, REMOVED};
+use super::values::difference::Differ;
+use super::values::parameters::StackParameters;
+use super::values::transition::{
+    DELETION_POLICY, Definition, REPLACE_POLICY, Retention, Transition, Transitions,
+};
+use super::values::value::Expr;
 use crate::model::Truth;
 use crate::schema::Action;
 use crate::syntax::cursor::Cursor;

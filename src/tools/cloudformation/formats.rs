@@ -1,6 +1,6 @@
 //! Format detection, and hints for unsupported input.
 
-use super::profile::PROFILE;
+use super::types::profile::PROFILE;
 use super::{change_set, text};
 use crate::schema::Format;
 use crate::syntax::cursor::Cursor;

@@ -7,7 +7,7 @@ use super::versions::link_versions;
 use crate::model::{ChangeValues, Dependency, OldObject, ResourceChange, Section, SideSpans};
 use crate::schema::{Action, LinkKind, Stated};
 use crate::syntax::cursor::Cursor;
-use crate::tools::cloudformation::facts::TypeBehavior;
+use crate::tools::cloudformation::values::facts::TypeBehavior;
 use crate::tools::common::builder::PlanBuilder;
 use crate::tools::pulumi::state::{members, unknown};
 use json_diff::diagnostic::{Code, Problem, Span};

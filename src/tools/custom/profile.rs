@@ -2,7 +2,7 @@
 
 use crate::model::{ReferenceDetail, ToolProfile};
 use crate::schema::TemplateForm;
-use crate::tools::cloudformation::{access, marks, spelled_disks};
+use crate::tools::cloudformation::types::{access, marks, spelled_disks};
 use crate::tools::pulumi::urn;
 
 pub static PROFILE: ToolProfile = ToolProfile {

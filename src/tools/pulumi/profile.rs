@@ -3,7 +3,7 @@
 use super::urn;
 use crate::model::{ConfigSyntax, ReferenceDetail, ToolProfile};
 use crate::schema::{Event, Tool};
-use crate::tools::cloudformation::spelled_disks;
+use crate::tools::cloudformation::types::spelled_disks;
 use json_diff::kinds::Dialect;
 
 /// The reason of a replacement that has an `import-replacement` step.

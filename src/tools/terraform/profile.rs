@@ -2,7 +2,7 @@
 
 use crate::model::{ConfigSyntax, ToolProfile};
 use crate::schema::{Event, Tool};
-use crate::tools::cloudformation::spelled_disks;
+use crate::tools::cloudformation::types::spelled_disks;
 
 pub static PROFILE: ToolProfile = ToolProfile {
     info: Tool { id: "terraform", cli: Some("terraform"), applies_plan: true, ..ToolProfile::DEFAULT.info },

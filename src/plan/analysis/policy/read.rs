@@ -12,7 +12,8 @@ use std::collections::{BTreeMap, BTreeSet};
 /// How plans print a value that they do not show.
 const PLACEHOLDERS: [&str; 5] = ["(known after apply)", "(sensitive", "[unknown]", "[secret]", "output<"];
 
-/// How a template's call starts if its arguments have objects. See `src/tools/cloudformation/display.rs`.
+/// How a template's call starts if its arguments have objects.
+/// See `src/tools/cloudformation/display/full_forms.rs`.
 const CALL_WITH_OBJECTS: &str = "{\"${";
 const IF_CALL: &str = "${If(";
 

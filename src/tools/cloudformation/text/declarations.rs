@@ -2,11 +2,11 @@
 
 use super::values;
 use crate::diagnostics::listed;
-use crate::tools::cloudformation::declarations::ChangedDeclaration;
-use crate::tools::cloudformation::masks::DeclarationMasks;
-use crate::tools::cloudformation::parameters::is_no_echo;
-use crate::tools::cloudformation::transition::{Declaration, TemplateEdit, Transitions};
-use crate::tools::cloudformation::value::Expr;
+use crate::tools::cloudformation::display::declarations::ChangedDeclaration;
+use crate::tools::cloudformation::secrets::masks::DeclarationMasks;
+use crate::tools::cloudformation::values::parameters::is_no_echo;
+use crate::tools::cloudformation::values::transition::{Declaration, TemplateEdit, Transitions};
+use crate::tools::cloudformation::values::value::Expr;
 use crate::tools::common::builder::PlanBuilder;
 use json_diff::diagnostic::Code;
 

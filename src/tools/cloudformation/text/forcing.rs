@@ -3,11 +3,11 @@
 
 use super::tree::PropertyTree;
 use crate::model::Truth;
-use crate::tools::cloudformation::difference::Differ;
-use crate::tools::cloudformation::predict::replacement;
-use crate::tools::cloudformation::schemas::TypeSchema;
-use crate::tools::cloudformation::transition::{Definition, Transition};
-use crate::tools::cloudformation::value::{Expr, Fields};
+use crate::tools::cloudformation::resource::predict::replacement;
+use crate::tools::cloudformation::values::difference::Differ;
+use crate::tools::cloudformation::values::schemas::TypeSchema;
+use crate::tools::cloudformation::values::transition::{Definition, Transition};
+use crate::tools::cloudformation::values::value::{Expr, Fields};
 use json_diff::path::Step;
 
 /// The schema paths that force or may force replacement. A value that the text does not show in full may differ anywhere.

@@ -13,8 +13,8 @@ mod values;
 
 pub use line::{has_change, is_about_drift, line_prefix};
 
-use super::facts::TypeBehavior;
-use super::profile::PROFILE;
+use super::types::profile::PROFILE;
+use super::values::facts::TypeBehavior;
 use crate::model::Truth;
 use crate::schema::{Action, Confidence};
 use crate::tools::common::failure::FailureDetector;

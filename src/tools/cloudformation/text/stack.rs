@@ -8,17 +8,17 @@ use super::values;
 use crate::model::Truth;
 use crate::providers::routine::RoutineType;
 use crate::schema::{Action, FactLookup};
-use crate::tools::cloudformation::calls;
-use crate::tools::cloudformation::difference::{Differ, Symbol};
-use crate::tools::cloudformation::emit::StackEmitter;
-use crate::tools::cloudformation::facts::is_corrected_to_mutable;
-use crate::tools::cloudformation::parameters::StackParameters;
-use crate::tools::cloudformation::profile::REMOVED;
-use crate::tools::cloudformation::schemas::{SchemaTable, line_in};
-use crate::tools::cloudformation::transition::{
+use crate::tools::cloudformation::resource::emit::StackEmitter;
+use crate::tools::cloudformation::types::profile::REMOVED;
+use crate::tools::cloudformation::values::calls;
+use crate::tools::cloudformation::values::difference::{Differ, Symbol};
+use crate::tools::cloudformation::values::facts::is_corrected_to_mutable;
+use crate::tools::cloudformation::values::parameters::StackParameters;
+use crate::tools::cloudformation::values::schemas::{SchemaTable, line_in};
+use crate::tools::cloudformation::values::transition::{
     Definition, REPLACE_POLICY, Retention, Transition, Transitions,
 };
-use crate::tools::cloudformation::value::{Expr, Fields, split_reference};
+use crate::tools::cloudformation::values::value::{Expr, Fields, split_reference};
 use crate::tools::common::builder::PlanBuilder;
 use std::rc::Rc;
 

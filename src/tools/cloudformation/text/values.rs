@@ -1,7 +1,7 @@
 //! Converts printed values to expressions.
 
 use crate::syntax::cursor::Cursor;
-use crate::tools::cloudformation::value::Expr;
+use crate::tools::cloudformation::values::value::Expr;
 use json_diff::json::{self, Limits};
 
 pub fn parse_json(text: &str) -> Option<Expr> {

@@ -1,0 +1,85 @@
+//! Traces changed properties to the mappings, conditions and parameters that the update edits.
+
+use crate::diagnostics::listed;
+use crate::model::Truth;
+use crate::schema::Action;
+use crate::syntax::cursor::Cursor;
+use crate::tools::cloudformation::display::declarations::ChangedDeclaration;
+use crate::tools::cloudformation::values::parameters::StackParameters;
+use crate::tools::cloudformation::values::transition::{Declaration, Definition, TemplateEdit, Transitions};
+use crate::tools::cloudformation::values::value::Expr;
+use crate::tools::cloudformation::values::written::changed_entries;
+use json_diff::diagnostic::{Code, Problem};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The key under which a resource's uses of its own condition are recorded.
+pub const OWN_CONDITION: &str = "Condition";
+
+/// The changed properties and resources that use each edit.
+pub type EditUsers = BTreeMap<TemplateEdit, BTreeSet<String>>;
+
+/// The declarations that both templates have, and that differ.
+pub fn find(templates: [Cursor; 2], parameters: &StackParameters) -> BTreeSet<TemplateEdit> {
+    let mut edits = BTreeSet::new();
+    for kind in [Declaration::Mapping, Declaration::Condition] {
+        for (_, name, sides) in changed_entries(templates, kind) {
+            if !sides.iter().any(Expr::is_absent) {
+                edits.insert((kind, name));
+            }
+        }
+    }
+    for (name, change) in &parameters.changes {
+        if *change > Truth::No && parameters.bindings.iter().all(|side| side.values.contains_key(name)) {
+            edits.insert((Declaration::Parameter, name.clone()));
+        }
+    }
+    edits
+}
+
+/// Returns a note for each edit that a changed property or a changed condition uses, and for each other edited parameter.
+pub fn causes(declarations: &[ChangedDeclaration], users: &EditUsers) -> Vec<Problem> {
+    let mut causes = Vec::new();
+    for ((kind, name), users) in users {
+        let declaration = declarations.iter().find(|each| each.kind == *kind && each.name == *name);
+        let mut cause = declaration.map_or_else(
+            || {
+                Problem::new(
+                    Code::PredictionCause,
+                    format!("{} `{name}` has another value", kind.noun()),
+                    None,
+                )
+            },
+            ChangedDeclaration::diagnostic,
+        );
+        cause.message.push_str(", and is used by ");
+        cause.message.push_str(&listed(users.iter().map(String::as_str), ", "));
+        causes.push(cause);
+    }
+
+    // A parameter's type or constraint can reject the deployed value, although no resource changes.
+    for parameter in declarations.iter().filter(|each| each.kind == Declaration::Parameter && each.is_edit())
+    {
+        let cause = parameter.diagnostic();
+        if !cause.notes.is_empty() && !users.contains_key(&(parameter.kind, parameter.name.clone())) {
+            causes.push(cause);
+        }
+    }
+    causes
+}
+
+pub fn changed_users(resources: &Transitions) -> EditUsers {
+    let mut users = EditUsers::new();
+    for resource in &resources.all {
+        let has_other_condition = |side: &Definition| side.condition != resource.latest().condition;
+        let is_affected_by_condition = resource.follows_condition()
+            || (resource.action != Action::NoOp && resource.sides().any(has_other_condition));
+        for (property, edit) in resource.sides().flat_map(|side| &side.edits) {
+            if resource.changed.contains_key(property) {
+                users.entry(edit.clone()).or_default().insert(format!("{}.{property}", resource.id));
+            } else if property == OWN_CONDITION && is_affected_by_condition {
+                users.entry(edit.clone()).or_default().insert(resource.id.clone());
+            }
+        }
+    }
+    users
+}
