@@ -560,8 +560,6 @@ fn embedded_reason(
 }
 
 /// Whether a `secret` rule points into a string that cannot be parsed, and that has the rule's last key.
-// Not inlined, so that V8 compiles it only if it runs.
-#[inline(never)]
 fn may_hold_unreached_secret(rules: &Rules, (document, node): ValueIn, level: &[u32]) -> bool {
     let text = document.str(node);
     let plain = decoded(&text).unwrap_or_default();

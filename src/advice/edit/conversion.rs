@@ -35,8 +35,6 @@ pub fn conversion(selected: &Selection) -> Option<TypeConversion> {
     Some(build_conversion(selected, mismatched_values(selected)?))
 }
 
-// Not inlined, so that V8 compiles it only if it runs.
-#[inline(never)]
 fn build_conversion(selected: &Selection, values: Vec<ConvertedValue>) -> TypeConversion {
     let Selection { changed, attributes, .. } = selected;
     let paths: Vec<Path> = attributes.iter().map(|attribute| attribute.path().clone()).collect();
@@ -81,8 +79,6 @@ fn is_scalar(attribute: &CausalAttribute) -> bool {
     attribute.difference.cause == Cause::Type
 }
 
-// Not inlined, so that V8 compiles it only if it runs.
-#[inline(never)]
 fn mismatched_values(Selection { changed, attributes, .. }: &Selection) -> Option<Vec<ConvertedValue>> {
     let rows = changed.plan.rows(changed.index);
     let mut values = Vec::new();

@@ -51,8 +51,6 @@ pub fn withdraw_doubtful_values(arguments: &mut StackArguments, templates: [Curs
     }
 }
 
-// Not inlined, so that V8 compiles it only if it runs.
-#[inline(never)]
 fn doubtful_parameters(arguments: &StackArguments, templates @ [old, new]: [Cursor; 2]) -> Vec<String> {
     let Some([old_mappings, new_mappings]) = changed_section(templates, Declaration::Mapping) else {
         return Vec::new();
