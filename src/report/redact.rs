@@ -66,7 +66,8 @@ impl<Content> Redacted<Content> {
     }
 }
 
-/// Data exposed in a report.
+/// Data exposed in a report. An implementation lists every field or variant, without `..`, so that a new
+/// one is a compile error until it is handled.
 pub trait Redact {
     /// Redacts secrets in all its strings.
     fn redact(&mut self, redaction: &Redaction);
@@ -86,6 +87,15 @@ impl Redact for String {
 /// The secrets of a value, and of the three types below, are redacted when it is read.
 impl Redact for ShownValue {
     fn redact(&mut self, redaction: &Redaction) {
+        let ShownValue {
+            r#type: _,
+            text: _,
+            redacted_text: _,
+            spelled_text: _,
+            masked: _,
+            is_excerpt: _,
+            range: _,
+        } = self;
         if redaction.has_gaps {
             remove_gaps(self);
         }
@@ -94,24 +104,27 @@ impl Redact for ShownValue {
 
 impl Redact for CanonicalValues {
     fn redact(&mut self, redaction: &Redaction) {
+        let CanonicalValues { old, new } = self;
         if redaction.has_gaps {
-            self.old.iter_mut().chain(&mut self.new).for_each(elide_hidden_parts);
+            old.iter_mut().chain(new).for_each(elide_hidden_parts);
         }
     }
 }
 
 impl Redact for TextPart {
     fn redact(&mut self, redaction: &Redaction) {
+        let TextPart { op: _, text } = self;
         if redaction.has_gaps {
-            elide_hidden_parts(&mut self.text);
+            elide_hidden_parts(text);
         }
     }
 }
 
 impl Redact for Evidence {
     fn redact(&mut self, redaction: &Redaction) {
+        let Evidence { reason } = self;
         if redaction.has_gaps {
-            elide_hidden_parts(&mut self.reason);
+            elide_hidden_parts(reason);
         }
     }
 }
@@ -152,24 +165,47 @@ without_names! {
 /// Only the snapshot name comes from the input.
 impl Redact for (Impact, Option<Stake>) {
     fn redact(&mut self, redaction: &Redaction) {
-        if let Some(stake) = &mut self.1 {
-            stake.snapshot.take_if(|name| redaction.secrets.has(name));
-            stake.snapshot.redact(redaction);
-        }
+        let (Impact { destruction: _, data_loss: _, unknown_type: _ }, stake) = self;
+        let Some(stake) = stake else { return };
+        let Stake {
+            kind: _,
+            holds_data: _,
+            lost: _,
+            ending: _,
+            days: _,
+            note: _,
+            snapshot,
+            safe_order: _,
+            caveat: _,
+        } = stake;
+
+        snapshot.take_if(|name| redaction.secrets.has(name));
+        snapshot.redact(redaction);
     }
 }
 
 impl Redact for RowOrigin {
     fn redact(&mut self, _: &Redaction) {
-        self.position.0.clear();
-        self.converted = None;
+        let RowOrigin { position, converted, is_settled_by_facts: _, forces_itself: _, is_sensitive: _ } =
+            self;
+        position.0.clear();
+        *converted = None;
     }
 }
 
 impl Redact for ReasonDetail {
     fn redact(&mut self, redaction: &Redaction) {
-        if let ReasonDetail::Name(name) = self {
-            name.redact(redaction);
+        match self {
+            ReasonDetail::Name(name) => name.redact(redaction),
+            ReasonDetail::None
+            | ReasonDetail::Type(_)
+            | ReasonDetail::Mismatch { old: _, new: _ }
+            | ReasonDetail::Fact(_)
+            | ReasonDetail::Decrease
+            | ReasonDetail::Increase
+            | ReasonDetail::Count(_)
+            | ReasonDetail::Program(_)
+            | ReasonDetail::CustomResource => {}
         }
     }
 }
@@ -177,13 +213,15 @@ impl Redact for ReasonDetail {
 /// The keys are digests.
 impl Redact for GroupingKeys {
     fn redact(&mut self, redaction: &Redaction) {
-        self.values.redact(redaction);
+        let GroupingKeys { shape: _, edit: _, values } = self;
+        values.redact(redaction);
     }
 }
 
 impl Redact for PathStep {
     fn redact(&mut self, redaction: &Redaction) {
-        match &mut self.0 {
+        let PathStep(step) = self;
+        match step {
             Step::Key(key) => key.redact(redaction),
             Step::Match(members) => {
                 for (key, Literal::Text(value) | Literal::Bare(value)) in members {
@@ -191,23 +229,25 @@ impl Redact for PathStep {
                     value.redact(redaction);
                 }
             }
-            _ => {}
+            Step::Index(_) | Step::KeyLike(_) | Step::Any | Step::AnyElement => {}
         }
     }
 }
 
 impl Redact for WrittenRule {
     fn redact(&mut self, redaction: &Redaction) {
-        self.path.redact(redaction);
+        let WrittenRule { path, words: _ } = self;
+        path.redact(redaction);
     }
 }
 
 /// Its values are JSON, and are redacted when read.
 impl Redact for ChangedProperty {
     fn redact(&mut self, redaction: &Redaction) {
-        self.property.redact(redaction);
+        let ChangedProperty { property, old_value, new_value, action: _, masked: _ } = self;
+        property.redact(redaction);
         if redaction.has_gaps {
-            for value in [&mut self.old_value, &mut self.new_value] {
+            for value in [old_value, new_value] {
                 value.take_if(|json| is_marker(json));
                 value.iter_mut().for_each(remove_hidden_parts);
             }
@@ -218,10 +258,21 @@ impl Redact for ChangedProperty {
 /// The recorded value is JSON that users copy, so it is shown whole or withheld.
 impl Redact for FixedProperty {
     fn redact(&mut self, redaction: &Redaction) {
-        self.steps.redact(redaction);
-        self.label.redact(redaction);
-        self.blocks.redact(redaction);
-        self.name.redact(redaction);
+        let FixedProperty {
+            blocks,
+            name,
+            recorded: _,
+            steps,
+            label,
+            form: _,
+            is_unset: _,
+            is_collection: _,
+            is_index_assumed: _,
+        } = self;
+        steps.redact(redaction);
+        label.redact(redaction);
+        blocks.redact(redaction);
+        name.redact(redaction);
     }
 }
 
