@@ -10,9 +10,9 @@ use crate::syntax::cursor::Cursor;
 use json_diff::diff::{DiffSite, PathId, PathPart};
 use json_diff::path::Path;
 
-/// A finding, or a group of findings.
+/// A finding, or a group of findings. The parent module lists the passes that write its flags.
 #[derive(Clone)]
-#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
+#[expect(clippy::struct_excessive_bools, reason = "several can hold at once")]
 pub struct PairDifference<'r> {
     pub assessed: &'r AssessedDifference,
     /// Absent if only the remote value differs.

@@ -1,4 +1,19 @@
 //! Combines the user's rules with the type that the keys of two documents suggest.
+//!
+//! ```text
+//! old  {"QueueName": "jobs",  "VisibilityTimeout": 30, "MessageRetentionPeriod": 600}
+//! new  {"QueueName": "tasks", "VisibilityTimeout": 30, "MessageRetentionPeriod": 600}
+//! ```
+//!
+//! Nobody has stated a type, but these keys fit `AWS::SQS::Queue`, whose name forces replacement. So the
+//! documents are compared again as that type, and the report says LIKELY REPLACE. The type is a guess, so
+//! gates keep the first comparison.
+//!
+//! | Types that fit | The user's cost rules | `TypeInference` | What the report takes from the types |
+//! |---|---|---|---|
+//! | One | None match | `Applied` | The whole second comparison |
+//! | One | Some match | `Outranked` | Its forcing keys, unless a rule gives them a cost |
+//! | Several | Any | `Several` | The keys that force replacement in all, with the same exception |
 
 use super::verdict::predictions;
 use super::{PairDifferences, differences_of};
