@@ -26,7 +26,7 @@ const SEEDS = {
     return [
       ...pairs.map((pair) => `${pair.old}\0${pair.new}`),
       readFileSync(join(folder, "change-set.json")),
-      ...cliInputs("template-edits"),
+      ...cliInputs("causes/template-edits"),
     ];
   },
   parser: () => cases("cases").flatMap((each) => [textOf(each, "old"), textOf(each, "new")]),
@@ -61,13 +61,25 @@ const SEEDS = {
     return [
       flat,
       paste,
-      ...["terraform-text", "reformatted-text", "renames", "prevent-destroy", "data-loss"].flatMap(cliInputs),
+      ...[
+        "inputs/terraform-text",
+        "inputs/copied-text",
+        "advice/renames",
+        "risks/retained-objects",
+        "risks/data-loss",
+      ].flatMap(cliInputs),
       ...Object.values(JSON.parse(gunzipSync(readFileSync(file)))).map(({ text }) => text),
     ];
   },
-  "pulumi-text": () => [...recordings("pulumi-text"), ...cliInputs("pulumi-runs")],
+  "pulumi-text": () => [...recordings("pulumi-text"), ...cliInputs("inputs/pulumi-runs")],
   excerpts: () =>
-    ["excerpts", "line-diffs", "manifest-streams", "chart-upgrades", "nested-mismatches"].flatMap(cliInputs),
+    [
+      "inputs/excerpts",
+      "inputs/line-diffs",
+      "pairs/manifest-streams",
+      "pairs/chart-upgrades",
+      "pairs/type-mismatches",
+    ].flatMap(cliInputs),
   "cdk-diff": () => recordings("cdk-diff"),
   plans: () => cases("plans").map((each) => each.text ?? JSON.stringify(each.plan)),
 };

@@ -85,8 +85,11 @@ testRules({
     situation: "TypeMismatch",
     source: "Terraform 1.11.4",
     right: () =>
-      review(readFileSync(join(import.meta.dirname, "../cli/cases/type-fixes/fix-drops-references.json"))),
-    nearMiss: () => review(readFileSync(join(import.meta.dirname, "../cli/cases/type-fixes/lossy.json"))),
+      review(
+        readFileSync(join(import.meta.dirname, "../cli/cases/advice/type-fixes/fix-drops-references.json")),
+      ),
+    nearMiss: () =>
+      review(readFileSync(join(import.meta.dirname, "../cli/cases/advice/type-fixes/lossy.json"))),
   },
   "values::notation": {
     situation: "Notation",

@@ -6,6 +6,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { COLUMNS } from "#package/render/text/lines.js";
+import { CASE_FOLDERS, CASES } from "../support/cli-cases.js";
 import { type CliResult, runCliIn } from "../support/run-cli.js";
 
 /** An entry of a cases.json. `matches` and `lacks` are patterns for standard output, and `errors` for standard error. */
@@ -16,8 +17,6 @@ interface CliCase {
   keepsJson?: boolean;
   expect: { exit: [number]; matches?: string[]; lacks?: string[]; errors?: string[] };
 }
-
-const CASES = join(import.meta.dirname, "cases");
 
 /** Joins each line with the next if the first word of that one would not have fit. */
 function unwrapped(text: string): string {
@@ -47,7 +46,7 @@ test("forbidden text is found across a wrapped line, but not across two statemen
   expect(unwrapped("no\n  change")).not.toMatch(/no change/);
 });
 
-describe.each(readdirSync(CASES))("%s", (name) => {
+describe.each(CASE_FOLDERS)("%s", (name) => {
   const folder = join(CASES, name);
   const cases: CliCase[] = JSON.parse(readFileSync(join(folder, "cases.json"), "utf8"));
 

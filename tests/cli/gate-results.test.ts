@@ -16,6 +16,7 @@ import { reportsOf } from "#package/cli/reports.js";
 import { parseRequest } from "#package/cli/request.js";
 import { combinedRules } from "#package/cli/rule-files.js";
 import { CONDITIONS } from "#package/gate/conditions.js";
+import { CASE_FOLDERS, CASES } from "../support/cli-cases.js";
 import { TEMPLATE_PAIRS } from "../support/cloudformation.js";
 import { readPlan } from "../support/corpus.js";
 import { RECORDINGS } from "../support/plan-text.js";
@@ -23,7 +24,6 @@ import { DELETIONS, pulumiDeletion, terraformDeletion } from "../support/spellin
 
 const GATES = Object.keys(CONDITIONS) as GateCondition[];
 const EXIT_CODES = { passed: 0, failed: 1, undecided: 2 };
-const CASES = join(import.meta.dirname, "cases");
 
 const readJson = (path: string) => JSON.parse(readFileSync(path, "utf8"));
 
@@ -59,7 +59,7 @@ async function cliCases(): Promise<string[]> {
   const lines: string[] = [];
   const previous = process.cwd();
   try {
-    for (const folder of readdirSync(CASES)) {
+    for (const folder of CASE_FOLDERS) {
       process.chdir(join(CASES, folder));
       for (const { id, args } of readJson("cases.json")) {
         const codes = await codesOfCommand(args).catch(refused);

@@ -197,7 +197,7 @@ test("the table names the unknown members of a block", async () => {
 });
 
 test("a value that the input omits is not offered as a secret", async () => {
-  const file = new URL("../cli/cases/hidden-values/unprinted-cdk-value.txt", import.meta.url);
+  const file = new URL("../cli/cases/inputs/hidden-values/unprinted-cdk-value.txt", import.meta.url);
   await inspector.show(readFileSync(file, "utf8"));
   await inspector.open();
 

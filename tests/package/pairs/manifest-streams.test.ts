@@ -1,4 +1,4 @@
-// Two files of Kubernetes manifests. tests/cli/cases/manifest-streams has their wording.
+// Two files of Kubernetes manifests. tests/cli/cases/pairs/manifest-streams has their wording.
 
 import { describe, expect, test } from "vitest";
 import { compare, gate, type Options, toMarkdown, toText } from "whyreplace";

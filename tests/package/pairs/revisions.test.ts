@@ -1,4 +1,4 @@
-// An edited ECS task definition is a new revision. tests/cli/cases/pair-rows has the wording.
+// An edited ECS task definition is a new revision. tests/cli/cases/pairs/rows has the wording.
 
 import { expect, test } from "vitest";
 import { type Comparison, compare, toText } from "whyreplace";

@@ -1,4 +1,4 @@
-// Gates on two streams of manifests. tests/cli/cases/stream-gates has their wording, and their other obstacles.
+// Gates on two streams of manifests. tests/cli/cases/pairs/stream-gates has their wording, and their other obstacles.
 
 import { expect, test } from "vitest";
 import { type Approval, compare, type GateOptions, gate, toText } from "whyreplace";

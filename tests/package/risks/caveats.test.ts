@@ -48,7 +48,7 @@ test.each([
 });
 
 test("a diff that is cut off after a global index may still change the table's key", () => {
-  const whole = readFileSync("tests/cli/cases/data-loss/unlikely-loss.txt", "utf8");
+  const whole = readFileSync("tests/cli/cases/risks/data-loss/unlikely-loss.txt", "utf8");
   const texts = [whole, whole.slice(0, whole.indexOf("\n\n"))];
   const stakes = texts.map((text) => review(text, { facts }).resources[0]?.atStake);
   expect(stakes.map((stake) => [stake?.ending, stake?.caveat])).toEqual([
@@ -71,7 +71,7 @@ test.each([
 });
 
 test("a saved report states the condition of a bucket's loss too", () => {
-  const plan = review(readFileSync("tests/cli/cases/possible-losses/stack-bucket.txt", "utf8"));
+  const plan = review(readFileSync("tests/cli/cases/risks/data-loss/stack-bucket.txt", "utf8"));
   expect(toText(plan)).toContain("autoDeleteObjects");
   expect(toText(JSON.parse(JSON.stringify(plan)))).toBe(toText(plan));
 });
