@@ -38,18 +38,30 @@ impl ModuleSources {
     }
 }
 
+/// Whether a module's `source` is a directory that the user can edit.
+pub fn is_local_source(source: &str) -> bool {
+    source.starts_with(['.', '/'])
+}
+
 /// A called module's path from the root module, or its remote address. `directory` is the caller's.
 pub fn called_location(directory: &str, name: &str, call: Cursor) -> String {
     match call.text_of("source") {
-        Some(source) if source.starts_with("./") || source.starts_with("../") => joined(directory, &source),
+        Some(source) if is_local_source(&source) => joined(directory, &source),
         Some(address) => address,
         None => joined(directory, name),
     }
 }
 
-fn joined(directory: &str, relative: &str) -> String {
+fn joined(directory: &str, path: &str) -> String {
+    let whole = if path.starts_with('/') || directory.is_empty() {
+        path.to_owned()
+    } else {
+        format!("{directory}/{path}")
+    };
+    let root = if whole.starts_with('/') { "/" } else { "" };
+
     let mut parts: Vec<&str> = Vec::new();
-    for part in directory.split('/').chain(relative.split('/')) {
+    for part in whole.split(['/', '\\']) {
         let leaves_parent = part == ".." && parts.last().is_some_and(|last| *last != "..");
         if leaves_parent {
             parts.pop();
@@ -57,7 +69,7 @@ fn joined(directory: &str, relative: &str) -> String {
             parts.push(part);
         }
     }
-    parts.join("/")
+    format!("{root}{}", parts.join("/"))
 }
 
 #[cfg(test)]
@@ -69,5 +81,8 @@ mod tests {
         assert_eq!(joined("", "./modules/web/"), "modules/web");
         assert_eq!(joined("modules/app", "../web"), "modules/web");
         assert_eq!(joined("../app", "../../shared/./web"), "../../shared/web");
+        assert_eq!(joined("", ".\\modules\\web"), "modules/web");
+        assert_eq!(joined("modules/app", "/srv/web/"), "/srv/web");
+        assert_eq!(joined("/srv/app", "../web"), "/srv/web");
     }
 }
