@@ -1,6 +1,6 @@
 // Words the fix for a type mismatch: which values to write in which type, and where.
 
-import type { ConvertedValue, EditedInput, TypeConversion } from "../generated/types.js";
+import type { ConvertedValue, EditedInput, StringDifference, TypeConversion } from "../generated/types.js";
 import type { Prose } from "../model/fix.js";
 import { groupBy } from "../text/collections.js";
 import { code, codeList, sentences } from "../text/phrases.js";
@@ -10,39 +10,41 @@ import { snippetsOf } from "./edit.js";
 import type { AdviceContext, Wording } from "./template.js";
 
 const IF_OTHERS_UNCHANGED = "If other instances are unchanged, convert only this one's value.";
+const PIN_MODULE = "If you did not change that input, pin the previous version of the module.";
 const BUILDER = "the template or function that builds the string";
 
-/** In a template, the quotes decide the type, so no conversion helps there. */
+/** The reading of a type mismatch. Inside a string, more may differ than its rows show. */
+export const DIFFERENCE = {
+  onlyTypes: "Only the type differs.",
+  reformatted: "The type and the formatting differ.",
+  other: "",
+} satisfies Record<StringDifference, string>;
+
 export function converting(conversion: TypeConversion, context: AdviceContext): Wording {
+  const { inString } = conversion;
+  const wording = { reading: DIFFERENCE[inString ?? "onlyTypes"], ...conversionWording(conversion, context) };
+  if (inString === null || context.target.isExternal) return wording;
+
+  return { ...wording, ...insideString(wording.text, conversion, context) };
+}
+
+/** In a template, the quotes decide the type, so no conversion helps there. */
+function insideString(firstStep: string, conversion: TypeConversion, { tool }: AdviceContext): Prose {
   const { inString, input, source, otherInstances } = conversion;
-  const wording = conversionWording(conversion, context);
-  if (inString === null) return wording;
+  const step = sentences(firstStep, input === null && otherInstances === "unknown" && IF_OTHERS_UNCHANGED);
+  const origin = input === null && source !== null && `It comes from ${code(source.address)}.`;
+  if (inString === "reformatted")
+    return { text: `${step} Also undo any change to ${BUILDER}.`, more: origin };
 
-  const isReformatted = inString === "reformatted";
-  const reading = isReformatted && "The type and the formatting differ.";
-  const worded = inString === "onlyTypes" ? wording : { ...wording, reading };
-  if (context.target.isExternal) return worded;
-
-  return {
-    ...worded,
-    text: sentences(
-      wording.text,
-      input === null && otherInstances === "unknown" && IF_OTHERS_UNCHANGED,
-      isReformatted && `Also undo any change to ${BUILDER}.`,
-    ),
-    more: sentences(
-      input === null && source !== null && `It comes from ${code(source.address)}.`,
-      !isReformatted &&
-        (context.tool.retypedStringAdvice ??
-          `If you changed a variable's type or ${BUILDER}, undo that instead.`),
-    ),
-  };
+  const alternative =
+    tool.retypedStringAdvice ?? `If you changed a variable's type or ${BUILDER}, undo that instead.`;
+  return { text: step, more: sentences(origin, alternative) };
 }
 
 function conversionWording(conversion: TypeConversion, context: AdviceContext): Wording {
   const { values, input, otherInstances, snippet } = conversion;
   const snippets = snippet === null ? [] : snippetsOf(snippet, context);
-  if (input !== null) return { ...throughInput(conversion, input), snippets };
+  if (input !== null) return { ...throughInput(conversion, input, context), snippets };
   if (otherInstances === "different")
     return {
       text: `${writeText(values)} where its value is defined, because other instances share the expression.`,
@@ -61,16 +63,15 @@ function conversionWording(conversion: TypeConversion, context: AdviceContext): 
 function throughInput(
   { values, isLiteral, isInCollection }: TypeConversion,
   { module, name }: EditedInput,
+  { tool, target }: AdviceContext,
 ): Prose {
   const input = `the ${code(name)} input of ${code(module)}`;
   const [value] = values;
   const isWholeInput = isLiteral && !isInCollection;
   if (isWholeInput && value) return { text: `Write ${input} as a ${typeOf(value)}${soleValueText(values)}.` };
 
-  return {
-    text: `${writeText(values)} through ${input}.`,
-    more: !isLiteral && "If you did not change that input, pin the previous version of the module.",
-  };
+  const alternative = target.isExternal ? PIN_MODULE : tool.conversions?.ofExpression;
+  return { text: `${writeText(values)} through ${input}.`, more: !isLiteral && alternative };
 }
 
 function ofConstant({ values, isInCollection }: TypeConversion, { tool }: AdviceContext): Prose {

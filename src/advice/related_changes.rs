@@ -40,7 +40,8 @@ pub fn related_changes(
             return Some(Path(path.0[..1].to_vec()));
         }
 
-        // A selector need not have every label, so the copies of an added value can stay. A Job cannot update its pod labels.
+        // A selector need not have every label, so the copies of an added value can stay.
+        // A Job cannot update its pod labels.
         let can_stay =
             string_at(&documents.old, path).is_none() && !change.r#type.starts_with("kubernetes_job");
         let is_copy =

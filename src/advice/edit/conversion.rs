@@ -4,19 +4,18 @@
 //! `triggers_replace.port` as a string. A copy of the old attribute would replace both references, and undo
 //! any other edit in it.
 
-use super::location::{MAX_INSTANCES, common_argument};
+use super::location::common_argument;
+use super::shared_mismatch::{has_unaffected_call, is_lossless_at, other_instances};
 use super::{Restoration, inner_value};
 use crate::advice::attributes::{ChangedAttributes, Selection};
 use crate::advice::situation::{
-    ConvertedValue, Edit, EditedInput, OtherInstances, StringDifference, TypeConversion, ValueSource,
+    ConvertedValue, Edit, EditedInput, StringDifference, TypeConversion, ValueSource,
 };
 use crate::diff::decide::Documents;
 use crate::diff::equivalence::is_lossless_mismatch;
-use crate::model::ConfigSyntax;
-use crate::model::address::{module_of, without_instances};
-use crate::plan::{CausalAttribute, ChangeId, ReviewedPlan};
-use crate::schema::{Action, Cause, ChangedBy, DiffRow, EditSource, ReallyChanges};
-use json_diff::json::{self, Document, Limits, NodeKind};
+use crate::plan::CausalAttribute;
+use crate::schema::{Cause, ChangedBy, DiffRow, EditSource, ReallyChanges};
+use json_diff::json::{self, Document, Limits};
 use json_diff::path::Path;
 
 /// Builds the conversion of the selected scalars, also inside a JSON string. `None` unless it restores all of
@@ -47,14 +46,16 @@ fn build_conversion(selected: &Selection, values: Vec<ConvertedValue>) -> TypeCo
         other_instances: other_instances(changed, &paths, is_literal),
         snippet: None,
         in_string: (!selected.are_spurious()).then(|| string_difference(selected)),
-        source: match (&changed.change.written, &paths[..]) {
-            (Some(written), [path]) => written.source(&path.0).map(|each| ValueSource::of_reference(each)),
-            _ => None,
-        },
+        source: sole_reference(changed, &paths),
     };
-    locate_input(selected, &mut conversion);
+    locate_input(selected, &paths, &mut conversion);
     conversion.snippet = constant_edit(selected, &paths, &conversion);
     conversion
+}
+
+fn sole_reference(changed: &ChangedAttributes, paths: &[Path]) -> Option<ValueSource> {
+    let [path] = paths else { return None };
+    Some(ValueSource::of_reference(changed.change.written.as_ref()?.source(&path.0)?))
 }
 
 /// The rows inside a string do not show its whitespace and key order, which a conversion does not restore.
@@ -113,11 +114,6 @@ fn mismatched_value(
     })
 }
 
-fn is_lossless_at(Documents { old, new, .. }: &Documents, path: &Path) -> bool {
-    let (Some(before), Some(after)) = (path.find(old), path.find(new)) else { return false };
-    is_lossless_mismatch(old.raw(before), new.raw(after))
-}
-
 /// The edit that copies the old values, if the configuration has only constants in their place.
 fn constant_edit(selected: &Selection, paths: &[Path], conversion: &TypeConversion) -> Option<Edit> {
     let written = selected.changed.change.written.as_ref()?;
@@ -133,16 +129,17 @@ fn constant_edit(selected: &Selection, paths: &[Path], conversion: &TypeConversi
     edit.is_literal.then_some(edit)
 }
 
-/// Names a module input only if the caller wrote the new type there, or cannot edit the module. Otherwise the
-/// module's variable may convert whatever it is given.
-fn locate_input(selected: &Selection, conversion: &mut TypeConversion) {
+/// Names a module input if the caller wrote the new type there, if the module cannot be edited, or if an edit
+/// there would replace another call's resource. Otherwise the module's variable may convert whatever it gets.
+fn locate_input(selected: &Selection, paths: &[Path], conversion: &mut TypeConversion) {
     let Some((EditSource { block, name, .. }, constant)) = common_argument(selected) else { return };
     let constant = constant.and_then(|json| json::read(json.into_bytes(), Limits::default()).ok());
     let written_by_caller = constant.filter(|constant| {
         has_new_types(selected, constant, &conversion.values) && !was_passed_before(selected, constant)
     });
 
-    if written_by_caller.is_some() || selected.changed.is_external() {
+    let changed = selected.changed;
+    if written_by_caller.is_some() || changed.is_external() || has_unaffected_call(changed, paths) {
         conversion.is_literal = written_by_caller.is_some();
         conversion.is_in_collection =
             written_by_caller.is_some_and(|constant| constant.raw(constant.root()).starts_with(['{', '[']));
@@ -177,65 +174,4 @@ fn was_passed_before(selected: &Selection, constant: &Document) -> bool {
         let whole = Path(attribute.path().0.get(..1).unwrap_or_default().to_vec()).find(old);
         whole.is_some_and(|whole| old.descendants(whole).any(|node| old.raw(node) == input))
     })
-}
-
-fn other_instances(changed: &ChangedAttributes, paths: &[Path], is_literal: bool) -> OtherInstances {
-    let (plan, change) = (changed.plan, changed.change);
-    let instances = plan.instances_of(changed.index);
-    if instances.len() > MAX_INSTANCES {
-        return OtherInstances::Unknown;
-    }
-    if !instances.iter().all(|other| is_retyped_alike(plan, changed.index, *other, paths)) {
-        return OtherInstances::Different;
-    }
-
-    // The other calls of a module pass their own values to its expressions.
-    let has_other_calls = change.written.as_ref().is_some_and(|written| written.is_shared) && !is_literal;
-    if has_other_calls || may_omit_instances(changed) {
-        OtherInstances::Unknown
-    } else {
-        OtherInstances::Alike
-    }
-}
-
-/// Whether the input may leave out other instances of the resource, or other calls of its module.
-fn may_omit_instances(changed: &ChangedAttributes) -> bool {
-    let (plan, change) = (changed.plan, changed.change);
-    if change.tool.syntax != ConfigSyntax::Blocks
-        || !(plan.omits_unchanged(change) || plan.is_partial(change))
-    {
-        return false;
-    }
-
-    without_instances(&change.address) != change.address || !module_of(&change.address).is_empty()
-}
-
-/// Whether every value that another instance has on both sides has the same mismatch. A document only has to gain or
-/// lose quotes alike, as its length tells.
-fn is_retyped_alike(plan: &ReviewedPlan, own: ChangeId, other: ChangeId, paths: &[Path]) -> bool {
-    if own == other {
-        return true;
-    }
-
-    // Text hides the value of an instance in which it stays.
-    if plan.happens(own) == Action::Replace && plan.happens(other) == Action::Update {
-        return false;
-    }
-
-    let (Some(own), Some(other)) = (plan.documents(own), plan.documents(other)) else { return true };
-
-    paths.iter().all(|path| {
-        let (Some(old), Some(new)) = (path.find(&other.old), path.find(&other.new)) else { return true };
-        let was_string = path.find(&own.old).is_some_and(|node| own.old.kind(node) == NodeKind::String);
-        let had_same_type = (other.old.kind(old) == NodeKind::String) == was_string;
-        if is_lossless_at(&own, path) {
-            return had_same_type && is_lossless_at(&other, path);
-        }
-        other.old.raw(old) != other.new.raw(new) && grows(&own, path) == grows(&other, path)
-    })
-}
-
-fn grows(Documents { old, new, .. }: &Documents, path: &Path) -> bool {
-    let [before, after] = [old, new].map(|side| path.find(side).map(|node| side.raw(node).len()));
-    before < after
 }

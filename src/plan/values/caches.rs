@@ -27,6 +27,8 @@ pub struct ValueCaches {
     /// The destroyed objects, each with one of its cloud IDs.
     pub(super) lost_ids: OnceCell<Vec<(ChangeId, String)>>,
     pub(super) shared_objects: OnceCell<SharedObjects>,
+    /// The instances of each block that several module calls use.
+    pub(super) shared_blocks: OnceCell<NameIndex>,
     pub(super) parts: PartIndexes,
     /// The removed objects whose users switch to a new, empty one.
     pub(super) superseded: OnceCell<BTreeSet<ChangeId>>,

@@ -12,6 +12,7 @@ pub mod known;
 mod parts;
 pub mod resource_values;
 pub mod settings;
+mod shared_blocks;
 mod shared_objects;
 mod superseded_stores;
 mod unchanged_arguments;

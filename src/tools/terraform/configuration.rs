@@ -81,15 +81,16 @@ impl DeclaredModule {
     }
 
     fn written(&self, module: &Module, resource: Cursor) -> WrittenResource {
+        let address = resource.text_of("address").unwrap_or_default();
+        let is_shared = self.source.modules.is_repeated(&self.location);
         let mut found = WrittenResource {
             inputs: self.all_inputs(module),
             traces: traces(module, resource, self.variables()),
             external_module: module.external(),
-            is_shared: self.source.modules.is_repeated(&self.location),
+            shared_block: is_shared.then(|| format!("{} {address}", self.location)),
             ..written(resource)
         };
 
-        let address = resource.text_of("address").unwrap_or_default();
         if is_data_source(&address) {
             found.depends_on = depends_on(module, resource, format!("{}{address}", module.prefix));
             found.awaited = awaited(module, resource);
