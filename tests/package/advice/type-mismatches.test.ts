@@ -11,11 +11,11 @@ import { readPlan } from "../../support/corpus.js";
 
 const recordings: Recording[] = JSON.parse(String(readPlan("real-tools/terraform-mismatches.json")));
 
-describe.each(recordings)("scenario $seed", ({ seed, plans, fixed }) => {
+describe.each(recordings)("scenario $seed, in a string: $isEncoded", ({ seed, isEncoded, plans, fixed }) => {
   const replan = (files: object) =>
     fixed.some((each) => isDeepStrictEqual(each, files)) ? null : "Terraform has not confirmed this edit";
 
   test.each(["saved", "text"] as const)("the report on the %s plan keeps every law", (form) => {
-    expect(brokenLaws(review(plans[form], { facts }), scenarioOf(seed), replan)).toEqual([]);
+    expect(brokenLaws(review(plans[form], { facts }), scenarioOf(seed, isEncoded), replan)).toEqual([]);
   });
 });

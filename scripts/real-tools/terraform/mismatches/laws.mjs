@@ -1,12 +1,13 @@
 // @ts-check
 // The laws for a report on a type mismatch. They hold for the saved plan and for its text.
 //
-//   named       The replacement is spurious, and the mismatch is its only cause.
+//   named       The mismatch is the only cause. The replacement is spurious, except inside a string.
+//   doubts      Inside a string, no fix is recommended, or denies a change of formatting.
 //   keeps       No advice names or assigns a wanted edit.
 //   references  No snippet, and no `name = value` in a sentence, puts a literal in place of a reference.
 //   works       After the first advice is followed, a new plan replaces nothing and has the wanted edit.
 
-import { CONVERSIONS, configuration, referencesOf } from "./scenarios.mjs";
+import { CONVERSIONS, configuration, convert, referencesOf } from "./scenarios.mjs";
 
 /** @typedef {import("../../../../js/model/report.js").Plan} Plan */
 /** @typedef {import("../../../../js/model/fix.js").Fix} Fix */
@@ -26,6 +27,7 @@ export function brokenLaws(report, scenario, replan) {
 
   const faults = {
     named: causeFault(replaced, scenario),
+    doubts: fixes.find((fix) => claimsTooMuch(fix, scenario))?.text,
     keeps: fixes.find((fix) => touchesWantedEdit(fix, scenario))?.text,
     references: fixes.find((fix) => dropsReference(fix, scenario))?.text,
     works: first.length === 0 ? "no advice" : replan(configuration(followed(first, scenario))),
@@ -34,15 +36,23 @@ export function brokenLaws(report, scenario, replan) {
 }
 
 /** @type {(replaced: Plan["resources"], scenario: Scenario) => string | null} */
-function causeFault(replaced, { path }) {
+function causeFault(replaced, { path, stringPath }) {
   if (replaced.length === 0) return "no replacement";
 
   for (const { because, reallyChanges } of replaced) {
     const paths = because.map((each) => each.path).join();
-    if (paths !== path) return `because ${paths}`;
-    if (reallyChanges !== "no" && reallyChanges !== "probably-not") return "not spurious";
+    if (paths !== path && paths !== stringPath) return `because ${paths}`;
+
+    const isSpurious = reallyChanges === "no" || reallyChanges === "probably-not";
+    if (isSpurious !== (stringPath === undefined)) return `really changes: ${reallyChanges}`;
   }
   return null;
+}
+
+/** @type {(fix: Fix, scenario: Scenario) => boolean} */
+function claimsTooMuch({ when, text }, { stringPath, before }) {
+  if (stringPath === undefined) return false;
+  return when === "recommended" || (before.isSpaced === true && text.includes("Only the type"));
 }
 
 /** @type {(text: string) => string[]} */
@@ -72,12 +82,14 @@ function touchesWantedEdit(fix, { before, after }) {
 }
 
 /** @type {(fix: Fix, scenario: Scenario) => boolean} */
-function dropsReference(fix, { path, after }) {
+function dropsReference(fix, { path, stringPath, after }) {
   const { inValue, inAttribute } = referencesOf(after);
   return codeOf(fix).some((code) => {
     const [name, value] = code.split(/ += (.*)/);
     if (value === undefined || /\b(var|local|each|count|module|terraform_data)\./.test(value)) return false;
-    return name === "triggers_replace" ? inAttribute : name === path && inValue;
+
+    const isWhole = name === "triggers_replace" || name === stringPath;
+    return isWhole ? inAttribute : name === path && inValue;
   });
 }
 
@@ -86,18 +98,23 @@ function dropsReference(fix, { path, after }) {
  * and so breaks the law `works`.
  * @type {(fixes: Fix[], scenario: Scenario) => Setup}
  */
-function followed(fixes, { path, after }) {
+function followed(fixes, { path, before, after }) {
   const snippets = new Set(fixes.map(hclOf).filter(Boolean));
   const setup = { ...after, pasted: [...snippets].join("\n") };
+
+  // Plan text hides a string's formatting, so a later sentence may be the one that asks to restore it.
+  if (before.isSpaced) setup.isSpaced = fixes.some(({ text }) => text.includes("that builds the string"));
 
   for (const { summary } of fixes.filter((fix) => hclOf(fix) === "")) {
     const [, target, word] = /^Write (.+?) as an? (string|number|Boolean)\b/.exec(summary) ?? [];
     if (target === undefined) continue;
 
     const type = word === "Boolean" ? "bool" : /** @type {"string" | "number"} */ (word);
-    const literal = /: `([^`]+)`\.$/.exec(summary)?.[1];
+    const literal = /: `([^`]+)`\./.exec(summary)?.[1];
     if (target === `the \`${after.key}\` input of \`module.app\`` && literal !== undefined)
       setup.value = JSON.parse(literal);
+    else if (summary.includes(`through the \`${after.key}\` input of`))
+      setup.value = convert(type, after.value);
     else if (target === `\`${path}\``) setup.rewrite = (use) => literal ?? `${CONVERSIONS[type]}(${use})`;
   }
   return setup;

@@ -13,7 +13,7 @@ import { brokenLaws } from "./laws.mjs";
 import { configuration, scenarioOf } from "./scenarios.mjs";
 
 const SAMPLE = join(root, "tests/corpus/real-tools/terraform-mismatches.json.gz");
-const SAMPLE_SIZE = 24;
+const SAMPLE_SIZE = 48;
 
 /** @typedef {import("../workspace.mjs").Files} Files */
 /** @typedef {import("../workspace.mjs").Tool} Tool */
@@ -21,6 +21,7 @@ const SAMPLE_SIZE = 24;
 /**
  * @typedef {object} Recording
  * @property {number} seed
+ * @property {boolean} isEncoded
  * @property {{ saved: string, text: string }} plans
  * @property {Files[]} fixed The configurations that the fixes gave, and that the tool confirmed.
  */
@@ -32,11 +33,12 @@ await runAsScript(import.meta.url, async (/** @type {string[]} */ args) => {
   await init();
 
   const runs = installedTools().map((tool) => {
-    const results = Array.from({ length: count }, (_, offset) =>
-      judge(tool, first + offset, (plan) => review(plan, { facts })),
+    const seeds = Array.from({ length: count }, (_, offset) => first + offset);
+    const results = seeds.flatMap((seed) =>
+      [false, true].map((isEncoded) => judge(tool, { seed, isEncoded }, (plan) => review(plan, { facts }))),
     );
     const passed = results.filter(({ isLawful }) => isLawful).length;
-    console.log(`${tool.title}: all laws hold in ${passed} of ${count} type mismatches`);
+    console.log(`${tool.title}: all laws hold in ${passed} of ${results.length} type mismatches`);
     return results;
   });
   if (runs.flat().some(({ isLawful }) => !isLawful))
@@ -50,12 +52,12 @@ await runAsScript(import.meta.url, async (/** @type {string[]} */ args) => {
 
 /**
  * @param {Tool} tool
- * @param {number} seed
+ * @param {Pick<Recording, "seed" | "isEncoded">} variant
  * @param {(plan: string) => import("./laws.mjs").Plan} review
  * @returns {{ recording: Recording, isLawful: boolean }}
  */
-function judge(tool, seed, review) {
-  const scenario = scenarioOf(seed);
+function judge(tool, { seed, isEncoded }, review) {
+  const scenario = scenarioOf(seed, isEncoded);
   const state = applied(tool, configuration(scenario.before));
   const accident = configuration(scenario.after);
   const plans = { saved: planned(tool, accident, state), text: printed(tool, accident, state) };
@@ -71,7 +73,7 @@ function judge(tool, seed, review) {
   });
 
   for (const fault of faults) console.log(fault);
-  return { recording: { seed, plans, fixed }, isLawful: faults.length === 0 };
+  return { recording: { seed, isEncoded, plans, fixed }, isLawful: faults.length === 0 };
 }
 
 /** @type {(tool: Tool, files: Files, state: string, wanted: string) => string | null} */

@@ -4,6 +4,8 @@
 // The seed chooses where the value comes from, what surrounds it, and what the wanted edit is. For example:
 //   before: variable "kelp" { type = string }, triggers_replace = ["fixed", var.kelp], input = "amber"
 //   after:  variable "kelp" { type = number }, triggers_replace = ["fixed", var.kelp], input = "birch"
+//
+// Real providers convert scalars, so each seed also has a variant with the trigger inside a JSON or YAML string.
 
 import { randomOf } from "../random.mjs";
 
@@ -27,11 +29,24 @@ import { randomOf } from "../random.mjs";
  * @property {string} wantedKey
  * @property {string} wanted The value that the user edits on purpose.
  * @property {boolean} isEdited
+ * @property {Encoding} [encoding]
+ * @property {boolean} [isSpaced] Whether the string has a blank after each colon.
  * @property {(use: string) => string} [rewrite] A fix's change to the value's expression.
  * @property {string} [pasted] A fix's HCL, which overrides arguments.
  */
 
-/** @typedef {{ label: string, path: string, before: Setup, after: Setup }} Scenario */
+/**
+ * @typedef {object} Encoding
+ * @property {string} name
+ * @property {"jsonencode" | "yamlencode"} encode
+ * @property {string} [under] The key that holds the string.
+ * @property {boolean} [isReformatted] Whether the accident also changes the string's whitespace.
+ */
+
+/**
+ * `path` leads to the mismatch, and `stringPath` to the string around it.
+ * @typedef {{ label: string, path: string, stringPath?: string, before: Setup, after: Setup }} Scenario
+ */
 
 /**
  * @typedef {object} Origin
@@ -51,7 +66,7 @@ export const CONVERSIONS = { string: "tostring", number: "tonumber", bool: "tobo
 const expression = (text) => `\${${text}}`;
 
 /** @type {(type: Type, value: Scalar) => Scalar} */
-const convert = (type, value) => (type === "string" ? String(value) : JSON.parse(String(value)));
+export const convert = (type, value) => (type === "string" ? String(value) : JSON.parse(String(value)));
 
 /** @satisfies {Record<string, (setup: Omit<Setup, "origin" | "input">) => Origin>} */
 const ORIGINS = {
@@ -129,17 +144,42 @@ const INPUTS = {
   }),
 };
 
+/** @type {Encoding[]} */
+const ENCODINGS = [
+  { name: "JSON", encode: "jsonencode" },
+  { name: "YAML under a key", encode: "yamlencode", under: "config" },
+  { name: "JSON under a key", encode: "jsonencode", under: "config" },
+  { name: "YAML", encode: "yamlencode" },
+  { name: "reformatted JSON", encode: "jsonencode", isReformatted: true },
+];
+
 const NEIGHBORS = ["fixed", expression("var.region"), expression("terraform_data.base.id")];
 const REPEATS = [undefined, undefined, { count: 2 }, { for_each: { a: 1, b: 2 } }];
 
 /** @type {<Table extends object>(table: Table) => (keyof Table)[]} */
 const keysOf = (table) => /** @type {never[]} */ (Object.keys(table));
 
+/** @type {(seed: number, isEncoded: boolean) => Scenario} */
+export function scenarioOf(seed, isEncoded) {
+  const plain = plainScenario(seed);
+  if (!isEncoded) return plain;
+
+  const encoding = /** @type {Encoding} */ (ENCODINGS[seed % ENCODINGS.length]);
+  const stringPath = encoding.under ? `triggers_replace.${encoding.under}` : "triggers_replace";
+  return {
+    label: `${plain.label}, in ${encoding.name}`,
+    path: plain.path.replace("triggers_replace", `${stringPath}.body`),
+    stringPath,
+    before: { ...plain.before, encoding, isSpaced: encoding.isReformatted === true },
+    after: { ...plain.after, encoding },
+  };
+}
+
 /**
  * Consecutive seeds go through all origins.
  * @type {(seed: number) => Scenario}
  */
-export function scenarioOf(seed) {
+function plainScenario(seed) {
   const { below, word } = randomOf(seed);
   /** @type {<T>(all: T[], index?: number) => T} */
   const pick = (all, index = below(all.length)) => /** @type {never} */ (all[index % all.length]);
@@ -192,6 +232,27 @@ export function referencesOf(setup) {
   return { inValue, inAttribute: inValue || inNeighbor };
 }
 
+/**
+ * Converts a value of Terraform's JSON syntax to an expression.
+ * @type {(value: unknown) => string}
+ */
+function hcl(value) {
+  if (typeof value === "string") return /^\$\{(.*)\}$/.exec(value)?.[1] ?? JSON.stringify(value);
+  if (Array.isArray(value)) return `[${value.map(hcl).join(", ")}]`;
+
+  const members = Object.entries(Object(value)).map(([key, member]) => `${key} = ${hcl(member)}`);
+  return `{ ${members.join(", ")} }`;
+}
+
+/** @type {(body: unknown, setup: Setup) => unknown} */
+function encoded(body, { encoding, isSpaced }) {
+  if (!encoding) return body;
+
+  const call = `${encoding.encode}(${hcl({ body })})`;
+  const string = expression(isSpaced ? `replace(${call}, ":", ": ")` : call);
+  return encoding.under ? { [encoding.under]: string } : string;
+}
+
 /** @type {(setup: Setup) => import("../workspace.mjs").Files} */
 export function configuration(setup) {
   const { key, names, rewrite, pasted = "" } = setup;
@@ -200,7 +261,7 @@ export function configuration(setup) {
   const written = SHAPES[setup.shape].around(expression(rewrite?.(use) ?? use), neighborOf(setup), key);
   const members = {
     ...repeat,
-    triggers_replace: whole && !rewrite ? whole : written,
+    triggers_replace: encoded(whole && !rewrite ? whole : written, setup),
     input: input ?? INPUTS[setup.input](setup, expression(use)),
   };
   const resources = {
