@@ -2,9 +2,10 @@
 //! `sdk/python/lib/pulumi/dynamic`, `sdk/nodejs/dynamic`).
 
 use crate::diff::decide::{Documents, ResourceDecision, SiteContext, SiteDecision};
+use crate::model::dynamic_provider::Language;
 use crate::model::engine_keys::PROVIDER_CODE;
 use crate::schema::OldIs;
-use crate::tools::pulumi::engine::{DiffChanges, DiffResponse, Language};
+use crate::tools::pulumi::engine::{DiffChanges, DiffResponse};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::kinds::ChangeKind;

@@ -12,9 +12,10 @@ pub mod update_outputs;
 
 use crate::diagnostics::{diagnostics, first_of};
 use crate::diff::decide::{Documents, ResourceDecision, SiteContext, SiteDecision, ThreeWay};
+use crate::model::dynamic_provider::{Language, language};
 use crate::rules::{Flag, Rule};
 use crate::schema::{Action, Diagnostic, Input};
-use crate::tools::pulumi::engine::{self, Language, Property, WireForm, ignore_changes};
+use crate::tools::pulumi::engine::{Property, WireForm, ignore_changes};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::diff::{DocumentRefs, Side};
 use json_diff::json::{Document, NodeId, NodeKind};
@@ -139,7 +140,7 @@ impl ResourceDecision {
 
     /// The language of a dynamic provider.
     pub fn language(&self) -> Option<Language> {
-        self.options.r#type.as_deref().and_then(engine::language)
+        self.options.r#type.as_deref().and_then(language)
     }
 
     /// Problems within a single document.

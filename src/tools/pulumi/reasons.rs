@@ -2,9 +2,10 @@
 
 use super::state::{MemberSpans, members};
 use crate::model::SideSpans;
+use crate::model::dynamic_provider::language;
 use crate::schema::{DiffKind, PropertyDiff};
 use crate::tools::common::builder::PlanBuilder;
-use crate::tools::pulumi::engine::{is_replace, language};
+use crate::tools::pulumi::engine::is_replace;
 use json_diff::json::Document;
 use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::pulumi_value::MASK;

@@ -7,7 +7,6 @@
 mod diff;
 mod diff_outcome;
 mod diff_response;
-mod dynamic_provider;
 mod ignore_changes;
 mod property;
 mod stack_reference;
@@ -15,7 +14,6 @@ mod stack_reference;
 pub use diff::{PropertyChange, as_replace, detailed_diff, diff_kind, is_replace, property_changes};
 pub use diff_outcome::{DiffChanges, DiffResult};
 pub use diff_response::{DiffResponse, PropertyName};
-pub use dynamic_provider::{Language, language};
 pub use ignore_changes::{ignore_changes, reset};
 pub use property::{
     AssetContent, ContentSource, Output, Property, PropertyMap, Reference, Special, UnknownKind, WireForm,
