@@ -1,5 +1,5 @@
-// Templates for Pulumi's dynamic providers. Such a provider has no version of its own, and its `diff` compares the new
-// inputs with the state. It may come from a library, so an edit of the input is offered wherever one works.
+// Templates for Pulumi's dynamic providers. Such a provider has no version of its own, and its `diff` compares
+// the new inputs with the state. It may come from a library, so an edit of the input is offered where one works.
 
 import type { FixedProperty, Situation } from "../generated/types.js";
 import type { Prose } from "../model/fix.js";
@@ -15,19 +15,21 @@ type OwnDiff = Extract<Situation, { name: "OwnDiff" }>;
 
 const DIFF = "the provider's `diff`";
 const UPDATE_ONCE = "have `diff` ask for an update instead of a replacement";
+const REVERTS_DRIFT = "Otherwise, applying reverts this drift.";
 const HIDES_ROTATION = "Skipping a secret in `diff` would hide its rotation.";
 
 const it = (properties: readonly FixedProperty[]): string => (properties.length > 1 ? "them" : "it");
 
 export const DYNAMIC = {
   OwnDiff: (situation, context) => {
-    const { rewritten, unreturned, outputs, equal, rivals, hasCode, hasSecret } = situation;
+    const { rewritten, unreturned, outputs, securityOutputs, equal, rivals, hasCode, hasSecret } = situation;
     const [first, ...others] = [
       rewritten.length > 0 && normalizing(situation, context),
       unreturned.length > 0 && returning(unreturned, hasSecret, context),
       outputs.length > 0 && skipping(outputs),
       equal.length > 0 && comparing(equal),
       hasCode && CODE,
+      securityOutputs.length > 0 && reviewing(securityOutputs),
     ].filter((prose) => prose !== false);
 
     const rest = others.flatMap(({ reading, text, more }) => [reading, text, more]);
@@ -59,7 +61,7 @@ export const DYNAMIC_VARIANTS: Partial<Templates> = {
   ReadsEmpty: ({ properties }) => ({
     reading: `The state holds ${namesIn(properties)} as empty.`,
     text: "If the object has the value, return it from the provider's `create`, `update` and `read` methods.",
-    more: "Otherwise, applying reverts this drift.",
+    more: REVERTS_DRIFT,
   }),
   SecurityAdded: (situation, context) => ({ ...REVIEWS.SecurityAdded(situation, context), more: false }),
   SecretChanged: (situation, context) => ({
@@ -78,17 +80,23 @@ function normalizing(situation: OwnDiff, context: AdviceContext): Prose {
   const { rewritten, otherMismatches, isEquivalent, mayBeEdited } = situation;
   const names = namesIn(rewritten);
   const inState = `the state holds ${it(rewritten)} in another form`;
-  const alsoFor = otherMismatches.length > 0 ? `, also for ${namesIn(otherMismatches)}` : "";
-  const workaround = workaroundText(situation, context);
+  const reading = mayBeEdited
+    ? `If you did not edit ${names}, ${inState}.`
+    : `You did not change ${names}, but ${inState}.`;
 
-  return {
-    reading: mayBeEdited
-      ? `If you did not edit ${names}, ${inState}.`
-      : `You did not change ${names}, but ${inState}.`,
-    text: `${isEquivalent ? "Normalize" : "If the forms mean the same, normalize"} both sides in ${DIFF}${alsoFor}.`,
-    more:
-      workaround && `If you ${mayBeEdited ? "did, or " : ""}cannot edit the provider, ${clause(workaround)}.`,
-  };
+  const alsoFor = otherMismatches.length > 0 ? `, also for ${namesIn(otherMismatches)}` : "";
+  const fix = `Normalize both sides in ${DIFF}${alsoFor}`;
+  const workaround = clause(workaroundText(situation, context));
+  if (isEquivalent) {
+    const condition = mayBeEdited
+      ? "If you did, or cannot edit the provider"
+      : "If you cannot edit the provider";
+    return { reading, text: `${fix}.`, more: workaround && `${condition}, ${workaround}.` };
+  }
+
+  // The other form may be drift, such as reordered rules, which the workaround would adopt.
+  const alternative = workaround && `, or ${workaround} if you cannot edit the provider`;
+  return { reading, text: `If the forms mean the same, ${clause(fix)}${alternative}.`, more: REVERTS_DRIFT };
 }
 
 /** Without a snippet, so that the workaround does not look like the fix. */
@@ -108,13 +116,16 @@ const returning = (properties: FixedProperty[], hasSecret: boolean, { target }: 
   ),
 });
 
-function skipping(outputs: FixedProperty[]): Prose {
-  const isInsideInput = outputs.some(({ steps }) => steps.length > 1);
-  return {
-    reading: `Neither the old inputs nor the new ones have ${namesIn(outputs)}.`,
-    text: `Skip ${it(outputs)} in ${DIFF}, unless that would hide ${isInsideInput ? "drift" : "an intended rotation"}.`,
-  };
-}
+const skipping = (outputs: FixedProperty[]): Prose => ({
+  reading: `Neither the old inputs nor the new ones have ${namesIn(outputs)}.`,
+  text: `Skip ${it(outputs)} in ${DIFF}, unless that would hide drift or an intended rotation.`,
+});
+
+const reviewing = (settings: FixedProperty[]): Prose => ({
+  reading: `Only the state has ${namesIn(settings)}, which may affect security, and may have been set by hand.`,
+  text: `If ${settings.length > 1 ? "they" : "it"} should stay, add ${it(settings)} to the inputs.`,
+  more: REVERTS_DRIFT,
+});
 
 const comparing = (equal: FixedProperty[]): Prose => ({
   reading: `The input and the state agree on ${namesIn(equal)}.`,

@@ -1,4 +1,13 @@
-//! Rules for dynamic providers. Their `diff` compares the new inputs with the state, never with the old inputs.
+//! Rules for dynamic providers, whose `diff` compares the new inputs with the state, not with the old inputs.
+//!
+//! ```text
+//! old input   state    new input   fault of `diff`
+//! 3           "3"      3           Rewritten
+//! 3           absent   3           Unreturned
+//! absent      "arn:a"  absent      Output
+//! [1]         [1]      [1]         Equal
+//! 3           "3"      4           none: the user edited it
+//! ```
 
 use crate::advice::attributes::{ChangedAttributes, editable};
 use crate::advice::edit::{conversion, restore};
@@ -7,7 +16,7 @@ use crate::advice::subject::properties_at;
 use crate::model::engine_keys::PROVIDER_CODE;
 use crate::plan::{CausalAttribute, Diagnosis, InputChange};
 use crate::report::AssessedDifference;
-use crate::schema::{Cause, Classification, OldIs};
+use crate::schema::{Cause, Classification, FixedProperty, OldIs};
 use json_diff::path::Step;
 
 /// Why `diff` finds a difference that nobody made.
@@ -18,6 +27,8 @@ enum DiffFault {
     Unreturned,
     /// Only the state has ever had the key.
     Output,
+    /// The same for a security setting. Someone may have added it by hand, so `diff` must not skip it.
+    SecurityOutput,
     /// The state has the very same value.
     Equal,
     /// The provider's serialized code forces replacement.
@@ -33,11 +44,7 @@ pub fn own_diff(changed: &ChangedAttributes) -> Option<Advice> {
         return None;
     }
 
-    let fault = |each: &CausalAttribute| {
-        if is_text { each.differs_in_form().then_some(DiffFault::Rewritten) } else { fault_of(changed, each) }
-    };
-    let is_hidden =
-        |each: &AssessedDifference| each.class == Classification::Masked || each.property() == PROVIDER_CODE;
+    let fault = |each: &CausalAttribute| fault_of(changed, each);
     if !changed.attributes.iter().all(|each| fault(each).is_some() || is_hidden(&each.difference)) {
         return None;
     }
@@ -53,11 +60,6 @@ pub fn own_diff(changed: &ChangedAttributes) -> Option<Advice> {
         .filter(|all| all.attributes.len() == rewritten && selected.attributes.len() == rewritten);
 
     let analysis = changed.plan.analysis(changed.index);
-    let other_mismatches = analysis.differences.iter().filter(|each| {
-        let is_cause = || analysis.attributes.iter().any(|cause| cause.path().contains(&each.path));
-        each.cause == Cause::Type && each.really_changes().is_spurious() && !is_cause()
-    });
-
     // An update names no key.
     let rivals = analysis.differences.iter().filter(|each| !changed.is_replaced() && is_hidden(each));
 
@@ -65,8 +67,9 @@ pub fn own_diff(changed: &ChangedAttributes) -> Option<Advice> {
         rewritten: named(DiffFault::Rewritten),
         unreturned: named(DiffFault::Unreturned),
         outputs: named(DiffFault::Output),
+        security_outputs: named(DiffFault::SecurityOutput),
         equal: named(DiffFault::Equal),
-        other_mismatches: properties_at(other_mismatches.map(|each| &each.path)),
+        other_mismatches: other_mismatches(changed),
         rivals: properties_at(rivals.map(|each| &each.path)),
         has_code: having(DiffFault::Code).next().is_some(),
         has_secret: having(DiffFault::Unreturned).any(|each| !each.is_spurious()),
@@ -75,13 +78,31 @@ pub fn own_diff(changed: &ChangedAttributes) -> Option<Advice> {
         conversion: workaround.as_ref().and_then(conversion),
         edit: workaround.as_ref().map(restore),
     };
-    let is_certain = selected.are_spurious() && !analysis.has_weak_cause;
+    let may_be_drift = having(DiffFault::SecurityOutput).next().is_some();
+    let is_certain = selected.are_spurious() && !analysis.has_weak_cause && !may_be_drift;
     Some(selected.fix(situation, is_certain).recurring())
 }
 
+fn is_hidden(difference: &AssessedDifference) -> bool {
+    difference.class == Classification::Masked || difference.property() == PROVIDER_CODE
+}
+
+/// The mismatches that do not cause this step, but would cause an update once it is gone.
+fn other_mismatches(changed: &ChangedAttributes) -> Vec<FixedProperty> {
+    let analysis = changed.plan.analysis(changed.index);
+    let others = analysis.differences.iter().filter(|each| {
+        let is_cause = || analysis.attributes.iter().any(|cause| cause.path().contains(&each.path));
+        each.cause == Cause::Type && each.really_changes().is_spurious() && !is_cause()
+    });
+    properties_at(others.map(|each| &each.path))
+}
+
 fn fault_of(changed: &ChangedAttributes, attribute: &CausalAttribute) -> Option<DiffFault> {
-    let (path, forces_replace) = (attribute.path(), attribute.difference.forces_replace);
-    if changed.is_replaced() && !forces_replace {
+    // Text shows neither the old inputs nor the forcing keys.
+    if changed.change.has_unmarked_cause() {
+        return attribute.differs_in_form().then_some(DiffFault::Rewritten);
+    }
+    if changed.is_replaced() && !attribute.difference.forces_replace {
         return None;
     }
     if is_code(attribute) {
@@ -94,16 +115,23 @@ fn fault_of(changed: &ChangedAttributes, attribute: &CausalAttribute) -> Option<
         return None;
     }
 
-    if path.find(&changed.reviewed.documents.new).is_none() {
-        // An added element or security setting may have been set by hand.
-        let is_plain_key = matches!(path.0.last(), Some(Step::Key(_))) && !attribute.is_security_setting;
-        return ((path.0.len() == 1 || is_plain_key) && !attribute.reverts_drift)
-            .then_some(DiffFault::Output);
+    if attribute.is_only_in_state(&changed.reviewed.documents.new) {
+        return output_fault(attribute);
     }
     if attribute.diagnosis == Diagnosis::NoVisibleChange {
         return Some(DiffFault::Equal);
     }
     attribute.differs_in_form().then_some(DiffFault::Rewritten)
+}
+
+fn output_fault(attribute: &CausalAttribute) -> Option<DiffFault> {
+    // An element of a list may have been added by hand.
+    let is_key = matches!(attribute.path().0.last(), Some(Step::Key(_)));
+    if !is_key || attribute.reverts_drift {
+        return None;
+    }
+
+    Some(if attribute.is_security_setting { DiffFault::SecurityOutput } else { DiffFault::Output })
 }
 
 /// An update changes only the provider's serialized code.

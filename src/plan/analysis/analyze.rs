@@ -265,6 +265,9 @@ impl ReviewedPlan {
             };
             attribute.is_security_setting =
                 diagnoser.is_security_setting(attribute.path(), attribute.diagnosis);
+            if change.is_dynamic() && attribute.is_only_in_state(&reviewed.documents.new) {
+                attribute.is_security_setting |= diagnoser.may_hold_security_setting(attribute.path());
+            }
             attribute.may_be_unedited = diagnoser.may_be_unedited(&attribute.difference, attribute.diagnosis)
                 && !self.drops_deleted_object(&reviewed.documents.old, attribute);
 

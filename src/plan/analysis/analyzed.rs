@@ -4,6 +4,7 @@ use crate::plan::id::ChangeId;
 use crate::providers::quirks::{AttributeFact, Conflict};
 use crate::report::AssessedDifference;
 use crate::schema::{ChangeKind, Classification, GroupingKeys, ReallyChanges, SecurityChange};
+use json_diff::json::Document;
 use json_diff::path::Path;
 
 #[derive(Default)]
@@ -72,6 +73,11 @@ impl CausalAttribute {
 
     pub fn is_spurious(&self) -> bool {
         self.difference.really_changes().is_spurious()
+    }
+
+    /// Whether neither the old inputs nor the new ones have it.
+    pub fn is_only_in_state(&self, new: &Document) -> bool {
+        self.input == InputChange::Unchanged && self.path().find(new).is_none()
     }
 
     /// Whether both sides have a value, and a normalizer equates them.

@@ -5,9 +5,10 @@ use super::generated_names::{differ_in_suffix, differ_in_timestamp};
 use crate::model::engine_keys::DEFAULTS;
 use crate::model::{ATTRIBUTES, ResourceChange, ResourceSide, Truth};
 use crate::plan::values::known::KnownValue;
-use crate::providers::quirks::{AttributeFact, ResourceKnowledge, attribute_names};
+use crate::providers::quirks::{AttributeFact, ResourceKnowledge, attribute_names, fold_name};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Action, Cause, ChangeKind, Classification, ReallyChanges};
+use crate::syntax::cursor::Cursor;
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
 use std::collections::BTreeSet;
@@ -219,6 +220,26 @@ impl Diagnoser<'_> {
 
         let is_turned_off = diagnosis == Diagnosis::Drift && self.is_false(path);
         is_turned_off && attribute_names(path).last().is_some_and(|name| ATTRIBUTES.is_protection(name))
+    }
+
+    /// Whether an old value may hold a security setting at any depth, judging by names and address ranges.
+    /// No facts describe the keys of a dynamic resource, so this errs toward yes.
+    pub fn may_hold_security_setting(&self, path: &Path) -> bool {
+        let old = &self.reviewed.documents.old;
+        let Some(node) = path.find(old) else { return false };
+
+        let members = old.descendants(node).flat_map(|each| Cursor::at(old, each).members());
+        let mut keys = path.keys().map(str::to_owned).chain(members.map(|(key, _)| key));
+        let has_range = KnownValue::at(old, node).texts.iter().any(|text| is_address_range(text));
+        has_range || keys.any(|key| self.suggests_security(key))
+    }
+
+    fn suggests_security(&self, key: String) -> bool {
+        let name = fold_name(&key);
+        ATTRIBUTES.means_access(&name)
+            || ATTRIBUTES.is_exposure(&name)
+            || ATTRIBUTES.is_safeguard(&name)
+            || self.knowledge.security_sensitive(&Path(vec![Step::Key(key)])).is_some()
     }
 
     /// Whether a security or protection flag is now off. That is more likely an edit than a failed read.
