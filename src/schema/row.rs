@@ -97,6 +97,8 @@ words! { (test)
         Content = "content",
         /// The value is metadata that only the CDK uses.
         Bookkeeping = "bookkeeping",
+        /// Both sides are masked, and the tool does not say whether the value changes.
+        NotComparable = "not-comparable",
     }
 }
 

@@ -1,7 +1,10 @@
 // Counts the rows that a report folds.
 
 import { groupBy, sumBy } from "../../text/collections.js";
+import { firstOf, joined, pluralize } from "../../text/strings.js";
 import type { FoldedCount } from "../types.js";
+
+const MAX_SECRETS = 6;
 
 const FOLDED_TEXT = {
   overflow: "over the limit",
@@ -32,11 +35,24 @@ export const foldedCounts = (
     return count === 0 ? [] : foldedCount(reason, count);
   });
 
+/** Names the secrets among the rows that are not comparable. */
+export function withSecrets(folded: FoldedCount, secrets: string[]): FoldedCount {
+  if (folded.reason !== "sensitive" || secrets.length === 0) return folded;
+
+  const names = [...new Set(secrets)];
+  const named = `${joined(firstOf(names, MAX_SECRETS))} ${verb(names.length)} not comparable`;
+  const others = folded.count - secrets.length;
+  const rest = others > 0 ? `, nor ${verb(others)} ${pluralize(others, "other")}` : "";
+  return { ...folded, secrets, text: named + rest };
+}
+
+const verb = (count: number): string => (count === 1 ? "is" : "are");
+
 /** Adds up the counts of several resources. */
-export const totalFolded = (counts: readonly FoldedCount[]): FoldedCount[] =>
-  [...groupBy(counts, ({ reason }) => reason)].map(([reason, same]) =>
-    foldedCount(
-      reason,
-      sumBy(same, ({ count }) => count),
-    ),
-  );
+export function totalFolded(counts: readonly FoldedCount[]): FoldedCount[] {
+  return [...groupBy(counts, ({ reason }) => reason)].map(([reason, same]) => {
+    const total = sumBy(same, ({ count }) => count);
+    const secrets = same.flatMap((each) => each.secrets ?? []);
+    return withSecrets(foldedCount(reason, total), secrets);
+  });
+}

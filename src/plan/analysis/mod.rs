@@ -24,4 +24,4 @@ mod setting_side;
 pub mod spelling;
 mod targets;
 pub mod verdicts;
-mod weak_evidence;
+pub mod weak_evidence;

@@ -3,6 +3,7 @@
 use crate::diff::decide::{limits, visible_part};
 use crate::model::{ResourceChange, Section};
 use crate::plan::ReviewedPlan;
+use crate::plan::analysis::weak_evidence::is_uncompared;
 use crate::plan::id::ChangeId;
 use crate::plan::values::computed::{is_computed, is_computed_block};
 use crate::providers::quirks::fold_name;
@@ -50,6 +51,9 @@ impl ReviewedPlan {
         self.shorten_rows(id, &mut rows);
         rows.iter_mut().for_each(clear_member_order);
         mark_rows(change, &mut rows);
+        if change.section == Section::Planned {
+            mark_uncompared(change, &reviewed, differences, &mut rows);
+        }
         clear_reformatted_values(change, differences, &mut rows);
         match self.happens(id) {
             Action::Replace => mark_computed_blocks(change, &reviewed, &mut rows),
@@ -91,6 +95,23 @@ pub(super) fn mark_rows(change: &ResourceChange, rows: &mut [DiffRow]) {
         } else {
             (change.tool.mark_row)(&change.r#type, row)
         };
+    }
+}
+
+fn mark_uncompared(
+    change: &ResourceChange,
+    reviewed: &ReviewedResource,
+    differences: &[AssessedDifference],
+    rows: &mut [DiffRow],
+) {
+    let masks = differences.iter().filter(|each| is_uncompared(change, &reviewed.documents, each));
+    let mut paths = IndexSet::new();
+    for mask in masks {
+        paths.insert(mask.path.to_string());
+    }
+
+    for row in rows.iter_mut().filter(|row| paths.contains(&row.path)) {
+        row.mark = Some(RowMark::NotComparable);
     }
 }
 

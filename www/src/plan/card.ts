@@ -8,6 +8,7 @@ import { chunksOf, groupBy, sumBy } from "#package/text/collections.js";
 import { MAX_UNFOLDED } from "#package/view/document/cards.js";
 import type { CardKind, CardView, RowView } from "#package/view/document/types.js";
 import type { ShiftView, TraceView } from "#package/view/types.js";
+import { totalFolded } from "#package/view/values/folded.js";
 import type { DocumentEntry } from "../report/document-types.js";
 import { PAGE_SIZE } from "../report/types.js";
 import { button } from "../ui/fields.js";
@@ -135,10 +136,12 @@ function unloadedView(
 }
 
 function foldedAttributesView(rows: readonly RowView[]): View {
-  const total = sumBy(rows, ({ folded }) => sumBy(folded, ({ count }) => count));
+  const counts = totalFolded(rows.flatMap(({ folded }) => folded));
+  const total = sumBy(counts, ({ count }) => count);
+  const named = counts.find(({ secrets }) => secrets !== undefined);
   return showIf(
     total > 0,
-    html`<p class="folded-attributes"><small>${count(total, "hidden attribute")}</small></p>`,
+    html`<p class="folded-attributes"><small>${count(total, "hidden attribute")}${named && ` (${named.text})`}</small></p>`,
   );
 }
 
