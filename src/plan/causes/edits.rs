@@ -4,7 +4,7 @@ use super::stack::{StackChanges, StackPosition};
 use super::substitution::substitution;
 use crate::diff::decide::Documents;
 use crate::plan::values::digest::digest;
-use crate::plan::{CausalAttribute, Diagnosis};
+use crate::plan::{CausalAttribute, Diagnosis, InputChange};
 use crate::schema::ChangeKind;
 use json_diff::json::NodeKind;
 use json_diff::path::Path;
@@ -75,7 +75,10 @@ impl OwnEdit {
         }
         let sides = [(&documents.old, old_node), (&documents.new, new_node)];
 
-        let is_own = !attribute.is_unknown() && !attribute.reverts_drift && attribute.other_owner.is_none();
+        let is_own = attribute.input != InputChange::Unchanged
+            && !attribute.is_unknown()
+            && !attribute.reverts_drift
+            && attribute.other_owner.is_none();
         let is_respelled = is_own && attribute.is_spurious();
         let is_edited = is_own
             && !is_respelled
