@@ -3,7 +3,7 @@
 pub mod caches;
 mod counterparts;
 pub mod routine;
-pub mod rows;
+mod rows;
 mod short_rows;
 mod statements;
 mod successors;

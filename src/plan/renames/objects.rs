@@ -6,6 +6,7 @@ use crate::plan::ReviewedPlan;
 use crate::plan::evaluate::resource;
 use crate::plan::graph::fixpoint::PlanInputs;
 use crate::plan::id::{ChangeId, with_ids};
+use crate::plan::values::auto_names::is_named_by_program;
 use crate::plan::values::caches::SharedObjects;
 use crate::plan::values::known::{Values, identities_in};
 use crate::providers::facts::TypeFacts;
@@ -139,11 +140,13 @@ impl<'p> Objects<'p> {
         keys.push(place.key.clone());
         keys.retain(|key| !key.is_empty());
 
-        let [mut old, mut new] = [&documents.old, &documents.new].map(|side| Values::of(side));
-        if !change.tool.plans_state {
-            old.drop_auto_name(&place.name);
-            new.drop_auto_name(&place.name);
-        }
+        let [old, new] = [&documents.old, &documents.new].map(|side| {
+            let mut values = Values::of(side);
+            if !change.tool.plans_state && !is_named_by_program(change, side) {
+                values.drop_auto_name(&place.name);
+            }
+            values
+        });
 
         Some(Object {
             index,

@@ -2,10 +2,10 @@
 //!
 //! A program can write such a name too, as with a Git commit. Only the provider's record tells them apart.
 
+use super::own_name::name_path;
 use crate::diff::decide::Documents;
 use crate::model::engine_keys::DEFAULTS;
 use crate::model::{ConfigSyntax, ResourceChange, Truth};
-use crate::plan::diffs::rows::name_path;
 use crate::providers::facts::kubernetes::is_autonamed;
 use crate::schema::Action;
 use crate::syntax::cursor::Cursor;
@@ -40,7 +40,7 @@ pub fn overrides_generated_name(change: &ResourceChange, documents: &Documents, 
 
 /// `Maybe` if only the form suggests it. Text omits `__defaults`, and many providers do not write it.
 pub fn is_generated(change: &ResourceChange, side: &Document, path: &Path) -> Truth {
-    if change.tool.syntax != ConfigSyntax::Program {
+    if change.tool.syntax != ConfigSyntax::Program || is_named_by_program(change, side) {
         return Truth::No;
     }
     let Some(text) = path.find(side).and_then(|node| Cursor::at(side, node).str()) else { return Truth::No };
@@ -56,6 +56,15 @@ pub fn is_generated(change: &ResourceChange, side: &Document, path: &Path) -> Tr
         return Truth::from(is_listed && (has_form || is_own_name(change, side, path)));
     }
     if has_form { Truth::Maybe } else { Truth::No }
+}
+
+/// Pulumi generates no name for a dynamic resource, and annotates each Kubernetes object that it names. Text
+/// may omit that annotation.
+pub fn is_named_by_program(change: &ResourceChange, side: &Document) -> bool {
+    let shows_whole_object = change.r#type.starts_with("kubernetes:") && !change.has_elided_values();
+    let lacks_annotation =
+        || Cursor::root(side).get("metadata").is_some_and(|metadata| !is_autonamed(metadata));
+    change.is_dynamic() || (shows_whole_object && lacks_annotation())
 }
 
 /// Resources often share a logical name, so a policy's `bucket` can have the form of its own generated name.

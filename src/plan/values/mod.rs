@@ -9,6 +9,7 @@ pub mod digest;
 mod ip_addresses;
 mod kept_elements;
 pub mod known;
+pub mod own_name;
 mod parts;
 pub mod resource_values;
 pub mod settings;
