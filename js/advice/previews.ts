@@ -43,6 +43,11 @@ export const PREVIEWS = {
     reading: "It depends on a resource whose replacement deletes first, so Pulumi deletes both.",
     text: "Avoid that replacement.",
   }),
+  NamedConfiguration: ({ kind }) => ({
+    reading: "Its name is fixed, so Pulumi deletes its dependents first.",
+    text: "If nothing else uses that name, remove `metadata.name`, so that later edits roll the pods.",
+    more: `Or set \`enable${kind}Mutable\` on the provider. Then no edit of a ${kind} under that provider restarts pods.`,
+  }),
   SameName: () => ({
     text: "Delete the old object first.",
     more: "Both have the same name, so otherwise the creation can fail, or the deletion can remove the new object.",

@@ -4,11 +4,13 @@ use super::security::is_key_alias;
 use crate::advice::situation::{Advice, Situation};
 use crate::advice::subject::{Subject, properties_at};
 use crate::impact::migration_steps;
-use crate::model::{ATTRIBUTES, ConfigSyntax, OldObject};
-use crate::plan::{CausalAttribute, Diagnosis, Values};
+use crate::model::{ATTRIBUTES, ConfigSyntax, OldObject, ResourceChange};
+use crate::plan::{CausalAttribute, Diagnosis, Values, is_named_by_program};
 use crate::providers::quirks::AttributeFact;
 use crate::providers::routine::RoutineType;
 use crate::schema::{ReallyChanges, ReplaceOrder};
+use crate::syntax::cursor::Cursor;
+use json_diff::path::Path;
 
 /// The input marks no attribute as forcing. A fragment may have left out the marked line, so its other lines prove nothing.
 pub fn unmarked_cause(subject: &Subject, lead: Option<&Advice>) -> Option<Advice> {
@@ -44,6 +46,34 @@ pub fn updatable_outside(subject: &Subject, lead: Option<&Advice>) -> Option<Adv
     let situation =
         Situation::UpdatableOutside { reason: fact.reason.clone(), steps: fact.change_outside.clone()? };
     Some(subject.advice(situation).if_intended().first_if(true))
+}
+
+/// Only its data replaces a `ConfigMap` or `Secret` with a fixed name, so Pulumi deletes its users first.
+pub fn named_configuration(subject: &Subject, lead: Option<&Advice>) -> Option<Advice> {
+    let change = subject.change;
+    let kind = change.r#type.strip_prefix("kubernetes:core/v1:")?;
+    if !["ConfigMap", "Secret"].contains(&kind) || !is_still_replaced(subject, lead) {
+        return None;
+    }
+
+    let is_data = |path: &Path| ["data", "binaryData", "stringData"].contains(&&*path.first_name());
+    let is_forced_by_data = change.other_reasons.is_empty()
+        && !change.replace_paths.is_empty()
+        && change.replace_paths.iter().all(is_data);
+    let deletes_user =
+        is_deleted_first(change) && subject.plan.direct_users(subject.index).any(is_deleted_first);
+
+    let reviewed = subject.reviewed()?;
+    let sides = [&reviewed.documents.old, &reviewed.documents.new];
+    let has_fixed_name = sides.iter().all(|side| is_named_by_program(change, side));
+    let is_immutable = sides.iter().any(|side| Cursor::root(side).flag("immutable"));
+
+    (is_forced_by_data && deletes_user && has_fixed_name && !is_immutable)
+        .then(|| subject.advice(Situation::NamedConfiguration { kind: kind.to_owned() }).if_intended())
+}
+
+fn is_deleted_first(change: &ResourceChange) -> bool {
+    change.stated.as_ref().is_some_and(|stated| stated.order == Some(ReplaceOrder::DeleteFirst))
 }
 
 /// The new object is created first and gets the old one's ID. That leads for a rotated secret, and must not destroy other data.
