@@ -48,11 +48,8 @@ const OPTIMISE = [
   "--low-memory-unused",
 ];
 
-/**
- * Applies the order of function-order.mjs, which saves about 100 KB of gzip, and optimizes again. On the module as
- * it was written, that saves about 6 KB more, against 2 KB if one run repeats its passes.
- */
-const REORDER = ["--reorder-functions-by-name", ...OPTIMISE, "--strip-target-features"];
+/** Applies the order of function-order.mjs, which saves about 100 KB of gzip. */
+const REORDER = ["--reorder-functions-by-name", "--strip-target-features"];
 
 await runAsScript(import.meta.url, ([what = "all"]) => {
   const steps = { all: [buildPackage, buildPage], package: [buildPackage] }[what];
