@@ -56,7 +56,7 @@ test.each([
   ["README.md", "examples/modules/plan.json"],
   ["docs/index.md", "examples/modules/plan.json"],
   ["docs/gates.md", "examples/rename.txt --fail-on stateful"],
-])("the first output in %s is an excerpt of the actual output", (file, args) => {
-  const [, excerpt = "no excerpt"] = /^```text\n([\s\S]+?)^```$/m.exec(read(file)) ?? [];
+])("the first report in %s is an excerpt of the actual output", (file, args) => {
+  const [, excerpt = "no excerpt"] = /(?<!It prints:\n\n)^```text\n([\s\S]+?)^```$/m.exec(read(file)) ?? [];
   expect(`${commandOutput(args)}\n`).toContain(excerpt);
 });
