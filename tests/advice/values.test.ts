@@ -178,6 +178,12 @@ testRules({
     right: edit("source_code_hash", HASHES[0], HASHES[1], { type: "aws_lambda_function" }),
     nearMiss: edit("hash_key", "order", "buyer", { type: "aws_dynamodb_table", forces: ["hash_key"] }),
   },
+  "values::hashed_trigger": {
+    situation: "HashedTrigger",
+    source: "a plan of Terraform 1.11.4 with `filemd5` in a trigger",
+    right: () => review(readFileSync(join(import.meta.dirname, "../cli/cases/advice/undo/hashed-file.txt"))),
+    nearMiss: edit("triggers", { sql: "v1" }, { sql: "v2" }, { type: "null_resource", forces: ["triggers"] }),
+  },
   "values::edited": {
     situation: "Edited",
     ...aws("a-bucket-renamed"),
