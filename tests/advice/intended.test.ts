@@ -1,6 +1,8 @@
 // The rules for a replacement that the user may want.
 
+import { expect, test } from "vitest";
 import { review } from "whyreplace";
+import { configurationEdit } from "../support/pulumi-preview.js";
 import { urn } from "../support/pulumi-text.js";
 import { testRules } from "../support/rule-cases.js";
 import { aws, plan, printed, synthesized, text } from "../support/rule-inputs.js";
@@ -41,6 +43,12 @@ testRules({
     right: replaced("aws_rds_cluster_instance", "identifier", "reader", "replica"),
     nearMiss: replaced("aws_rds_cluster_instance", "cluster_identifier", "orders", "sales"),
   },
+  "intended::named_configuration": {
+    situation: "NamedConfiguration",
+    source: "a preview of Pulumi 3.260.0 with its Kubernetes provider 4.32",
+    right: () => configurationEdit({ kind: "Secret" }),
+    nearMiss: () => configurationEdit({ values: { immutable: true } }),
+  },
   "intended::same_name": {
     situation: "SameName",
     source: "https://github.com/pulumi/pulumi-databricks/issues/642",
@@ -67,4 +75,17 @@ testRules({
     ...synthesized("rename-table"),
     nearMiss: synthesized("dynamodb-sort-key").right,
   },
+});
+
+test.each([
+  ["only its data forces the replacement", {}, true],
+  ["no dependent is deleted", { isUsed: false }, false],
+  ["another key forces it too", { forces: ["data.mode", "metadata.namespace"] }, false],
+  [
+    "Pulumi names it",
+    { values: { metadata: { name: "main-3fd9c1c0", annotations: { "pulumi.com/autonamed": "true" } } } },
+    false,
+  ],
+])("the advice on a named ConfigMap, if %s", (_, edit, isGiven) => {
+  expect(configurationEdit(edit).resources[0]?.fixes.some(({ kind }) => kind === "in-place")).toBe(isGiven);
 });
