@@ -220,7 +220,8 @@ test("a version with one more digit is not reverted as noise", () => {
 });
 
 test("a large integer is reverted as noise only if a double rounds it that way", () => {
-  const fixOf = (id: string) => compare('{"id": "123456789012345678"}', `{"id": ${id}}`).conclusion.fix;
+  const fixOf = (id: string) =>
+    compare('{"id": "123456789012345678"}', `{"id": ${id}}`, { oldIs: "state" }).conclusion.fix;
   expect(fixOf("123456789012345679")).toBeNull();
   expect(fixOf("123456789012345680")?.edits).toMatchObject([{ path: "id", when: "recommended" }]);
 });
