@@ -5,6 +5,7 @@ import type { Term } from "./terms.js";
 interface MainTemplates {
   /** The function that holds the rules. */
   rules: string;
+  diff: string;
   /** The other exported functions. */
   functions: readonly string[];
 }

@@ -2,8 +2,8 @@
 
 import type { Language } from "./language.js";
 
-/** The maximum length of a bracketed list on one line. */
-const SHORT = 72;
+/** The maximum length of a bracketed list on one line. With the code before it, it fits in 100 columns. */
+const SHORT = 60;
 
 /** Renders a bracketed list on one line if it fits, or with one item per line. */
 function bracketed(

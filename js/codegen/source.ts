@@ -14,9 +14,9 @@ import { wrapperFeatures, wrapperLines } from "./wrappers.js";
 
 /** The definitions of a generated module, each as source code. */
 interface ModuleParts {
-  /** The function that holds the rules, unless the constants hold them all. */
-  rules: string[];
-  /** The exported functions. */
+  /** Above the divider: the function that holds the rules, unless the constants hold them all, and `diff`. */
+  leading: string[];
+  /** The other exported functions. */
   main: string[];
   helpers: string[];
   test: string[];
@@ -39,7 +39,7 @@ export function normalizerIn(language: Language, material: Material): string {
   const declarations = parts.helpers.filter((source) => !isFunction(source));
   const sections = [
     opening.join("\n\n"),
-    ...parts.rules,
+    ...parts.leading,
     commentLine(language, DIVIDER),
     generalAdvice(language)
       .map((line) => commentLine(language, line))
@@ -84,18 +84,20 @@ function moduleParts(
   const expanded = (templates: readonly string[]) => templates.map((each) => expand(each, features, slots));
 
   const isTree = features.has("tree");
-  const templates = isTree ? language.tree : language.flat;
-  const definitions = expanded([templates.rules, ...templates.functions]);
-  const ruleCount = isTree || features.has("form") ? 1 : 0;
+  const { rules, diff, functions } = isTree ? language.tree : language.flat;
+  const holdsRules = isTree || features.has("form");
+  const leading = expanded(holdsRules ? [rules, diff] : [diff]);
+  const main = expanded(holdsRules ? functions : [rules, ...functions]);
+
   const available = [
     ...Object.values(language.words),
     ...(isTree ? language.treeHelpers : []),
     ...language.helpers,
   ];
   return {
-    rules: definitions.slice(0, ruleCount),
-    main: definitions.slice(ruleCount),
-    helpers: usedBy(language, definitions.join("\n"), expanded(available)),
+    leading,
+    main,
+    helpers: usedBy(language, [...leading, ...main].join("\n"), expanded(available)),
     test: sample === null ? [] : expanded([language.test]),
   };
 }
@@ -113,8 +115,8 @@ function resultSlots(
   };
 }
 
-function importLines(language: Language, { rules, main, helpers, test }: ModuleParts): string[] {
-  const names = namesIn(language, [...rules, ...main, ...helpers, ...test].join("\n"));
+function importLines(language: Language, { leading, main, helpers, test }: ModuleParts): string[] {
+  const names = namesIn(language, [...leading, ...main, ...helpers, ...test].join("\n"));
   return Object.entries(language.imports).flatMap(([name, line]) => (names.has(name) ? line : []));
 }
 
@@ -141,7 +143,7 @@ const generalAdvice = ({ secretOutputs }: Language): string[] => [
   "Keep the rule file beside this code.",
   "",
   "After you create or update the resource, fetch it as read does, and pass that response. If only",
-  "create returns a value, such as an issued key, copy it from the old state into each later response.",
+  "create returns a value, such as an issued key, copy it from the old state into later responses.",
   "",
   "Pulumi encrypts an output only if the input of the same name is secret. List other secrets in",
   `${secretOutputs}, and also _inputKeys if the keys of a map are secret.`,

@@ -237,7 +237,11 @@ def timestamp_minute(value: Any) -> Any:
   "ssh-key(…)": String.raw`
 def ssh_key(kind: str = "") -> Callable[[Any], Any]:
     """Normalize the whitespace in an SSH public key. With "ignore-comment", drop its comment."""
-    pattern = r"((?:ssh-|ecdsa-sha2-|sk-)\S*)\s+((?:[A-Za-z0-9+/]+[ \t\r]*\n\s*)*[A-Za-z0-9+/]+={0,2})(?:[ \t]+(.*))?"
+    pattern = (
+        r"((?:ssh-|ecdsa-sha2-|sk-)\S*)\s+"
+        r"((?:[A-Za-z0-9+/]+[ \t\r]*\n\s*)*[A-Za-z0-9+/]+={0,2})"
+        r"(?:[ \t]+(.*))?"
+    )
 
     def canonicalize(value: Any) -> Any:
         found = re.fullmatch(pattern, value.strip()) if isinstance(value, str) else None
@@ -255,17 +259,20 @@ def pem(value: Any) -> Any:
     block = r"(-----BEGIN (.*)-----\n(?:.*: .*\n)*)((?:[A-Za-z0-9+/=]+\n)+)(-----END \2-----\n)"
     if text == "" or re.sub(block, "", text) != "":
         return value
-    return re.sub(block, lambda found: found[1] + found[3].replace("\n", "") + "\n" + found[4], text)`,
+    return re.sub(block, lambda part: part[1] + part[3].replace("\n", "") + "\n" + part[4], text)`,
   "iso8601-duration": `
 def iso8601_duration(value: Any) -> Any:
     """Convert an ISO 8601 duration to months, days and seconds."""
-    date, time = ("".join(f"(?:([0-9]+(?:[.,][0-9]+)?){unit})?" for unit in units) for units in ("YMWD", "HMS"))
-    found = re.fullmatch(f"(-?)P(?=.){date}(?:T(?=.){time})?", value) if isinstance(value, str) else None
+    count = "([0-9]+(?:[.,][0-9]+)?)"
+    date, time = ("".join(f"(?:{count}{unit})?" for unit in units) for units in ("YMWD", "HMS"))
+    pattern = f"(-?)P(?=.){date}(?:T(?=.){time})?"
+    found = re.fullmatch(pattern, value) if isinstance(value, str) else None
     if found is None or re.search("[.,].*[A-Z].*[A-Z]", value):
         return value
     amounts = [amount.replace(",", ".").partition(".") for amount in found.groups("0")[1:]]
     places = max(len(fraction) for _, _, fraction in amounts) + 1
-    y, m, w, d, h, mi, s = (int(whole + fraction.ljust(places, "0")) for whole, _, fraction in amounts)
+    counts = [int(whole + fraction.ljust(places, "0")) for whole, _, fraction in amounts]
+    y, m, w, d, h, mi, s = counts
     sums = [plain(total, places) for total in (12 * y + m, 7 * w + d, 3600 * h + 60 * mi + s)]
     return ("" if sums == ["0"] * 3 else found[1]) + "P{}M{}DT{}S".format(*sums)`,
   "duration(…)": String.raw`

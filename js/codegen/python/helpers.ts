@@ -2,6 +2,13 @@
 
 export const HELPERS = [
   `
+def convert_values(props: dict[str, Any], converters: dict[str, Any]) -> dict[str, Any]:
+    """Copy a dictionary, and pass each value through the converter for its key, if there is one."""
+    return {
+        name: converters[name](value) if name in converters else value
+        for name, value in props.items()
+    }`,
+  `
 def without_engine_keys(value: Any) -> Any:
     """Drop the keys that Pulumi adds for its own use, at any depth."""
     if isinstance(value, list):
@@ -9,7 +16,7 @@ def without_engine_keys(value: Any) -> Any:
     if not isinstance(value, dict):
         return value
     engine_keys = $ENGINE_KEYS
-    return {key: without_engine_keys(inner) for key, inner in value.items() if key not in engine_keys}`,
+    return {key: without_engine_keys(value[key]) for key in value if key not in engine_keys}`,
   `
 def is_same(old: Any, new: Any) -> bool:  @!computed
 def is_same(old: Any, new: Any, is_computed: bool = False) -> bool:  @computed
@@ -31,7 +38,9 @@ def grows(old: Any, new: Any) -> bool:
         return all(grows(old.get(key, MISSING), new.get(key, MISSING)) for key in old | new)
     if not re.fullmatch(NUMBER, str(new)):
         return is_same(old, new)
-    return decimal.Decimal(str(old)) <= decimal.Decimal(str(new)) if re.fullmatch(NUMBER, str(old)) else old is MISSING`,
+    if not re.fullmatch(NUMBER, str(old)):
+        return old is MISSING
+    return decimal.Decimal(str(old)) <= decimal.Decimal(str(new))`,
   `
 def is_unknown(value: Any) -> bool:
     return UNKNOWN in value if isinstance(value, str) else type(value).__name__ == "Unknown"`,

@@ -2,18 +2,18 @@
 
 import { pythonText } from "../../text/literals.js";
 import type { Language } from "../language.js";
-import { FLAT, FLAT_RULES } from "./flat.js";
+import { FLAT, FLAT_DIFF, FLAT_RULES } from "./flat.js";
 import { FORMS } from "./forms.js";
 import { HELPERS } from "./helpers.js";
 import { RELATIONS } from "./relations.js";
 import { STATE, STATE_HELPERS } from "./state.js";
-import { TREE, TREE_HELPERS, TREE_RULES } from "./tree.js";
+import { TREE, TREE_DIFF, TREE_HELPERS, TREE_RULES } from "./tree.js";
 import { WRAPPER_HELPERS } from "./wrappers.js";
 
 export const PYTHON: Language = {
   words: { ...FORMS, ...RELATIONS },
-  flat: { rules: FLAT_RULES, functions: [...STATE, ...FLAT] },
-  tree: { rules: TREE_RULES, functions: [...STATE, ...TREE] },
+  flat: { rules: FLAT_RULES, diff: FLAT_DIFF, functions: [...STATE, ...FLAT] },
+  tree: { rules: TREE_RULES, diff: TREE_DIFF, functions: [...STATE, ...TREE] },
   treeHelpers: TREE_HELPERS,
   helpers: [...STATE_HELPERS, ...WRAPPER_HELPERS, ...HELPERS],
   test: `
@@ -44,7 +44,7 @@ def test_changed() -> None:
     "  read:   ReadResult(id, refreshed(props, response))",
     "",
     "When you migrate a provider, read can get an older state. While props lacks _inputKeys, return",
-    "what your previous read returned. Otherwise a refresh drops inputs, which can cause a replacement.",
+    "what your previous read returned. Otherwise a refresh drops inputs, which can force replacement.",
   ],
   secretOutputs: "additional_secret_outputs",
   stables: { some: "stables", none: "[]" },

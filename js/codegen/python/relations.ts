@@ -35,7 +35,8 @@ def arn_id(old: Any, new: Any) -> bool:
     if not isinstance(old, str) or not isinstance(new, str):
         return False
     # A log group's ARN may end in a stream wildcard.
-    old, new = (re.sub("^(arn:aws[^:]*:logs:[^:]*:[^:]*:.+):[*]$", lambda arn: arn[1], text) for text in (old, new))
+    log_group = "^(arn:aws[^:]*:logs:[^:]*:[^:]*:.+):[*]$"
+    old, new = (re.sub(log_group, lambda arn: arn[1], text) for text in (old, new))
     one, other = (re.fullmatch("arn:aws[^:]*:[^:]+:[^:]*:[^:]*(:.+)", text) for text in (old, new))
     arn, name = (one, new) if one else (other, old)
     if arn is None or (one and other) or name == "" or "*" in name:
@@ -86,5 +87,7 @@ def write_only(old: Any, _new: Any) -> bool:
   "backend-default(…)": `
 def backend_default(*values: Any) -> Callable[[Any, Any], bool]:
     """Ignore a default that the cloud API sets: one of these values, or any if there are none."""
-    return lambda old, new: new is MISSING and (not values or any(is_same(old, one) for one in values))`,
+    return lambda old, new: (
+        new is MISSING and (not values or any(is_same(old, one) for one in values))
+    )`,
 };

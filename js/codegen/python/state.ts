@@ -78,7 +78,9 @@ def filled(live: Any, given: Any, names: Any{{writeOnly:, rule: dict[str, Any]}}
 
     if isinstance(live, list):
         return [None if item is None else inner(at) for at, item in enumerate(live)]
-    return object_of(live | names, inner) if isinstance(live, dict) and isinstance(names, dict) else live`,
+    if isinstance(live, dict) and isinstance(names, dict):
+        return object_of(live | names, inner)
+    return live`,
   `
 def is_unreturned(names: Any) -> bool:
     """Check that the service returned no part of an input."""
@@ -103,10 +105,12 @@ def narrowed(old: Any, names: Any, new: Any = MISSING) -> Any:
     if isinstance(old, list):
         return [inner(at) for at in range(len(old))]
     inputs = [each for each in (names, new) if isinstance(each, dict)]
-    return object_of([key for each in inputs for key in each], inner) if isinstance(old, dict) and inputs else old`,
+    if isinstance(old, dict) and inputs:
+        return object_of([key for each in inputs for key in each], inner)
+    return old`,
   `
 def arranged(value: Any, given: Any, live: Any{{tree:, rule: dict[str, Any]}}{{flatSet:, is_set: bool = False}}) -> Any:
-    """Order an input's lists, or their names, like the returned ones. An element without an input becomes None."""
+    """Order an input's lists, or their names, like the returned ones. None fills the gaps."""
     if keeps_input(given, rule):  @writeOnly
         return value  @writeOnly
     if all(isinstance(each, list) for each in (value, given, live)):
@@ -117,12 +121,17 @@ def arranged(value: Any, given: Any, live: Any{{tree:, rule: dict[str, Any]}}{{f
     if not isinstance(value, dict):
         return value
 
-    value = {key: value[key] for key in value if value[key] is not None or not is_null_unset(child(rule, key))}  @nullUnset
+    unset = {key for key in value if value[key] is None and is_null_unset(child(rule, key))}  @nullUnset
+    value = {key: value[key] for key in value if key not in unset}  @nullUnset
     return {key: arranged(value[key], member(given, key), member(live, key)) for key in value}  @!tree @!flatSet
     return {  @flatSet
-        key: arranged(value[key], member(given, key), member(live, key), key in UNORDERED) for key in value  @flatSet
+        key: arranged(value[key], member(given, key), member(live, key), key in UNORDERED)  @flatSet
+        for key in value  @flatSet
     }  @flatSet
-    return {key: arranged(value[key], member(given, key), member(live, key), child(rule, key)) for key in value}  @tree`,
+    return {  @tree
+        key: arranged(value[key], member(given, key), member(live, key), child(rule, key))  @tree
+        for key in value  @tree
+    }  @tree`,
   `
 def is_null_unset(rule: dict[str, Any]) -> bool:
     """Check whether None means that the inputs do not set a key."""
@@ -130,7 +139,7 @@ def is_null_unset(rule: dict[str, Any]) -> bool:
     return "optional" in rule and has_computed(rule)  @!pulumi`,
   `
 def partners_of(live: list[Any], given: list[Any]{{tree:, rule: dict[str, Any]}}{{flatSet:, is_set: bool}}) -> list[int]:
-    """Find the index of each returned element's input, or -1. No element may get another's password."""
+    """Find the index of each returned element's input, or -1. No two may swap passwords."""
     by_position = [at if at < len(given) else -1 for at in range(len(live))]
     if not any(isinstance(item, (dict, list)) for item in given):  @!itemScope
         return by_position  @!itemScope
@@ -141,7 +150,9 @@ def partners_of(live: list[Any], given: list[Any]{{tree:, rule: dict[str, Any]}}
             return [keys.index(key) if key in keys else -1 for key in returned]  @keyed
   @keyed
     scores = [[likeness(item, each) for each in given] for item in live]  @!tree
-    scores = [[likeness(item, each, child(rule, at)) for each in given] for at, item in enumerate(live)]  @tree
+    scores = [  @tree
+        [likeness(item, each, child(rule, at)) for each in given] for at, item in enumerate(live)  @tree
+    ]  @tree
     if rule.get("set"):  @set
     if is_set:  @flatSet
         return paired_by_content(scores)  @set
@@ -155,7 +166,7 @@ def partners_of(live: list[Any], given: list[Any]{{tree:, rule: dict[str, Any]}}
     return [-1] * len(live) if has_moved else by_position`,
   `
 def paired_by_content(scores: list[list[int]]) -> list[int]:
-    """Pair as many elements as possible with inputs that they do not contradict, the most alike first."""
+    """Pair as many elements as possible with compatible inputs, the most alike first."""
     partners = [-1] * len(scores)
 
     def assign(i: int, tried: set[int]) -> bool:
@@ -173,7 +184,7 @@ def paired_by_content(scores: list[list[int]]) -> list[int]:
     return partners`,
   `
 def likeness(live: Any, given: Any{{tree:, rule: dict[str, Any]}}) -> int:
-    """Count the values of an input that the service returned unchanged. Each mismatch outweighs them all."""
+    """Count the input values that the service returned unchanged. A mismatch outweighs them all."""
     if is_null(live) or is_null(given){{writeOnly: or keeps_input(given, rule)}}:
         return 0
     if isinstance(live, dict) and isinstance(given, dict):

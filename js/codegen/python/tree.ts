@@ -4,21 +4,12 @@
 
 export const TREE_RULES = `
 def rules() -> dict[str, Any]:
-    """Return the rules. "keys" names nested properties, "each" list elements, and "others" the rest."""
+    """Return the rules: "keys" for properties, "each" for list elements, "others" for the rest."""
     # computed ignores a key that the inputs omit only in a state that outputs() did not write.  @computedScope
     # Under write_only, outputs() stores the input instead of the response.  @writeOnly
     return $TABLE`;
 
-export const TREE = [
-  `
-def normalize(props: dict[str, Any]) -> dict[str, Any]:
-    """Normalize properties so that equivalent values compare equal."""
-    return canonical(props, rules())`,
-  `
-def changed(old: dict[str, Any], new: dict[str, Any]) -> list[str]:
-    """Return the names of the properties that changed."""
-    return list(compare_props(old, new))`,
-  `
+export const TREE_DIFF = `
 def diff(_id: str, olds: dict[str, Any], news: dict[str, Any]) -> Any:
     """Return a DiffResult that tells Pulumi whether to update or replace the resource."""
     from pulumi.dynamic import DiffResult
@@ -29,7 +20,22 @@ def diff(_id: str, olds: dict[str, Any], news: dict[str, Any]) -> Any:
     root, unchanged = rules(), properties_of(old) - actions.keys()  @stable
     stables = sorted(name for name in unchanged if child(root, name).get("stable"))  @stable
     is_unique = DELETE_FIRST in actions.values()  @unique
-    return DiffResult(bool(actions), replaces, stables=$STABLES, delete_before_replace=$DELETES_FIRST)`,
+    return DiffResult(
+        changes=bool(actions),
+        replaces=replaces,
+        stables=$STABLES,
+        delete_before_replace=$DELETES_FIRST,
+    )`;
+
+export const TREE = [
+  `
+def normalize(props: dict[str, Any]) -> dict[str, Any]:
+    """Normalize properties so that equivalent values compare equal."""
+    return canonical(props, rules())`,
+  `
+def changed(old: dict[str, Any], new: dict[str, Any]) -> list[str]:
+    """Return the names of the properties that changed."""
+    return list(compare_props(old, new))`,
 ];
 
 export const TREE_HELPERS = [
@@ -62,7 +68,8 @@ def compare(old: Any, new: Any, rule: dict[str, Any]) -> int:
         return SAME  @same
     before, after = convert(old, rule), convert(new, rule)  @form
     before, after = old, new  @!form
-    if rule.get("one_or_many") and any(isinstance(value, list) and value for value in (before, after)):  @oneOrMany
+    has_items = any(isinstance(value, list) and value for value in (before, after))  @oneOrMany
+    if rule.get("one_or_many") and has_items:  @oneOrMany
         before, after = one_or_many(before), one_or_many(after)  @oneOrMany
     if parsed(old) is not old or parsed(new) is not new:  @pulumi @json
         rule = {**rule, "pulumi": False}  # In embedded JSON, None is a value.  @pulumi @json
@@ -70,13 +77,15 @@ def compare(old: Any, new: Any, rule: dict[str, Any]) -> int:
         rule = {**rule, "names": True}  # The state does not name the inputs inside a JSON string.  @json @excuses
     if isinstance(before, dict) and isinstance(after, dict):
         before = respelled(before, after) if rule.get("ignore_key_case") else before  @ignoreKeyCase
-        return max((compare(*each) for each in pair_keys(before, after, rule).values()), default=SAME)
+        pairs = pair_keys(before, after, rule).values()
+        return max((compare(*each) for each in pairs), default=SAME)
     if isinstance(before, list) and isinstance(after, list):
         after = align(before, after, rule, compare)  @set
         after = align(before, after, rule)  @keyed @!set
         actions = [SAME]
         for index, pair in enumerate(itertools.zip_longest(before, after, fillvalue=MISSING)):
-            judge = action_for if MISSING in pair else compare  # No normalizer excuses a missing element.  @!itemScope
+            # No normalizer excuses a missing element.  @!itemScope
+            judge = action_for if MISSING in pair else compare  @!itemScope
             judge = compare_item if MISSING in pair else compare  @itemScope
             actions.append(judge(*pair, child(rule, index)))  @!named
             actions.append(judge(*pair, child(for_items(rule, *reversed(pair)), index)))  @named
@@ -102,7 +111,8 @@ def pair_keys(old: dict[str, Any], new: dict[str, Any], rule: dict[str, Any]) ->
         if after is MISSING and is_extra(key, rule):  @extraKeys
             continue  @extraKeys
         if "optional" in inner and after in (None, MISSING) and is_unset(before, inner):  @optional @!computedScope
-        if "optional" in inner and after in (None, MISSING) and (is_kept(inner) or is_unset(before, inner)):  @optional @computedScope
+        is_omitted = "optional" in inner and after in (None, MISSING)  @optional @computedScope
+        if is_omitted and (is_kept(inner) or is_unset(before, inner)):  @optional @computedScope
             continue  @optional
         found[key] = (before, after, inner)
     return found`,
@@ -113,14 +123,15 @@ def compare_item(old: Any, new: Any, rule: dict[str, Any]) -> int:
   `
 def action_for(old: Any, new: Any, rule: dict[str, Any]) -> int:
     """Return the action for a value that changed."""
-    # Removing an input that the service can set replaces only if it changes an immutable value around it.  @computedScope
+    # Removing an input that the service can set replaces only inside an immutable value.  @computedScope
     is_omitted = new is MISSING{{optional: or (new is None and "optional" in rule)}}  @computedScope
     is_in_immutable = rule.get("inherits_cost") and rule.get("cost") == "immutable"  @computedScope
     if is_omitted and not is_in_immutable and rule.get("names") is not None and has_computed(rule):  @computedScope
         return UPDATE  @computedScope
     replaces = rule.get("cost") == "immutable"
     replaces |= rule.get("replace_on_changes", False)  @replaceOnChanges
-    replaces |= rule.get("cost") in ("increase-only", "decrease-only") and not is_allowed(old, new, rule)  @direction
+    if rule.get("cost") in ("increase-only", "decrease-only"):  @direction
+        replaces |= not is_allowed(old, new, rule)  @direction
     if not (is_unknown(old) or is_unknown(new)):  @innerCost @unset
         old, new = without_unset(old, rule), without_unset(new, rule)  @innerCost @unset
     allowed = "increase-only" if old is MISSING else "decrease-only" if new is MISSING else None  @innerCost @direction
@@ -130,7 +141,7 @@ def action_for(old: Any, new: Any, rule: dict[str, Any]) -> int:
     return UPDATE if not replaces else DELETE_FIRST if rule.get("unique") else REPLACE  @unique`,
   `
 def is_allowed(old: Any, new: Any, rule: dict[str, Any]) -> bool:
-    """Check the direction of a change. Adding a number increases it, and removing it decreases it."""
+    """Check a change's direction. Adding a number increases it, and removing it decreases it."""
     old, new = (MISSING if is_missing(side, rule) else side for side in (old, new))  @unset
     old, new = convert(old, rule), convert(new, rule)  @form
     sides = (old, new) if rule["cost"] == "increase-only" else (new, old)
@@ -144,7 +155,8 @@ def has_immutable(value: Any, rule: dict[str, Any]) -> bool:  @!direction
 def has_immutable(value: Any, rule: dict[str, Any], allowed: Any) -> bool:  @direction
     """Check whether a value that changes as a whole contains one that cannot be updated."""
     value = convert(value, rule) if isinstance(value, str) else value  @json
-    steps = value if isinstance(value, dict) else range(len(value)) if isinstance(value, list) else []
+    indexes = range(len(value)) if isinstance(value, list) else []
+    steps = value if isinstance(value, dict) else indexes
     parts = [(value[step], own_rule(rule, step)) for step in steps]  @!named
     parts = [(value[step], own_rule(for_items(rule, value[step]), step)) for step in steps]  @named
     is_single = not (value is MISSING or is_unknown(value) or isinstance(value, (list, str)))  @oneOrMany
@@ -169,7 +181,8 @@ def without_unset(value: Any, rule: dict[str, Any]) -> Any:
     if not isinstance(value, dict):
         return value
     inner = {key: own_rule(rule, key) for key in value}
-    return {key: without_unset(value[key], inner[key]) for key in value if not is_missing(value[key], inner[key])}`,
+    present = [key for key in value if not is_missing(value[key], inner[key])]
+    return {key: without_unset(value[key], inner[key]) for key in present}`,
   `
 def is_missing(value: Any, rule: dict[str, Any]) -> bool:
     """Check whether the normalizers make a value equal to a missing one."""
@@ -191,7 +204,8 @@ def is_unset(value: Any, rule: dict[str, Any]) -> bool:
         return False
     if isinstance(value, dict) and rule.get("block"):  @block
         return all(is_unset(value[key], child(rule, key)) for key in value)  @block @!computedScope
-        return all(is_unset(value[key], child(rule, key)) for key in value if not is_kept(child(rule, key)))  @block @computedScope
+        compared = [key for key in value if not is_kept(child(rule, key))]  @block @computedScope
+        return all(is_unset(value[key], child(rule, key)) for key in compared)  @block @computedScope
     return value in (None, MISSING, []) or any(is_same(value, unset) for unset in rule["optional"])`,
   `
 def is_extra(key: str, rule: dict[str, Any]) -> bool:
@@ -206,7 +220,9 @@ def respelled(old: dict[str, Any], new: dict[str, Any]) -> dict[str, Any]:
     return {spelling.get(folded(key), key): old[key] for key in old}`,
   `
 def align(old: list[Any], new: list[Any], rule: dict[str, Any]) -> list[Any]:  @!set
-def align(old: list[Any], new: list[Any], rule: dict[str, Any], judge: Callable[..., int]) -> list[Any]:  @set
+def align(  @set
+    old: list[Any], new: list[Any], rule: dict[str, Any], judge: Callable[..., int]  @set
+) -> list[Any]:  @set
     """Move each new element of an unordered list to the index of its old counterpart."""
     if rule.get("set"):  @set
         return reorder(old, new, lambda i, j: judge(old[i], new[j], child(rule, i)) == SAME)  @set
@@ -243,8 +259,11 @@ def keys_of(items: list[Any], rule: dict[str, Any]) -> list[str]:
     """Return each element's key, or "" if it has none. Return no keys if one repeats."""
 
     def key(item: Any) -> str:
-        values = {name: item[name] for name in rule["keyed"] if isinstance(item, dict) and name in item}
-        if not values or any(isinstance(value, (dict, list)) or is_unknown(value) for value in values.values()):
+        if not isinstance(item, dict):
+            return ""
+        values = {name: item[name] for name in rule["keyed"] if name in item}
+        is_nested = any(isinstance(value, (dict, list)) for value in values.values())
+        if not values or is_nested or any(map(is_unknown, values.values())):
             return ""
         values = {name: convert(values[name], own_rule(own_rule(rule, 0), name)) for name in values}  @form
         return serialize([values.get(name) for name in rule["keyed"]])
@@ -259,7 +278,8 @@ def canonical(value: Any, rule: dict[str, Any]) -> Any:
     value = keys_case_insensitive(value) if rule.get("ignore_key_case") else value  @ignoreKeyCase
     if isinstance(value, dict):
         value = dict.fromkeys(rule.get("keys", {}), MISSING) | value  @absence
-        value = {key: value[key] for key in value if ignore not in child(rule, key).get("scope", [])}  @ignore
+        compared = [key for key in value if ignore not in child(rule, key).get("scope", [])]  @ignore
+        value = {key: value[key] for key in compared}  @ignore
         return {key: canonical(value[key], own_rule(rule, key)) for key in value}  @!absence
         found = {key: canonical(value[key], own_rule(rule, key)) for key in value}  @absence
         return {key: inner for key, inner in found.items() if inner is not MISSING}  @absence
@@ -286,7 +306,7 @@ def child(rule: dict[str, Any], step: Any) -> dict[str, Any]:
     return above | own_rule(rule, step){{excuses: | {"names": names_at(rule, step)}}}`,
   `
 def names_at(rule: dict[str, Any], step: Any) -> Any:
-    """Return the part of _inputKeys for a key or index. None inside a returned value that the state holds whole."""
+    """Return _inputKeys for a key or index. None inside a returned value that is stored whole."""
     names = rule.get("names")
     is_own_input = names is False and write_only in rule.get("scope", [])  @writeOnly
     if not {{writeOnly:(is_own_input or }}isinstance(names, (dict, list)){{writeOnly:)}}:

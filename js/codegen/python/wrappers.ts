@@ -17,7 +17,7 @@ def unwrapped_sides(olds: dict[str, Any], news: dict[str, Any]) -> list[dict[str
     return [unwrapped(props, INPUT_WRAPPER) | shadowed(props) for props in (old, news)]  @inputWrapper`,
   `
 def unwrapped(props: Any, wrapper: list[Any], other: Any = None) -> dict[str, Any]:
-    """Merge the object in a wrapper with the keys beside it that other has too. Without the wrapper, copy it."""
+    """Merge the object in a wrapper, if any, with the keys beside it that other has too."""
     inner = value_at(props, wrapper)
     if not isinstance(inner, dict):
         return dict(props)
@@ -28,7 +28,7 @@ def unwrapped(props: Any, wrapper: list[Any], other: Any = None) -> dict[str, An
     return {key: props[key] for key in beside if key in props} | inner`,
   `
 def shadowed(inputs: dict[str, Any]) -> dict[str, Any]:
-    """Return the inputs that unwrapping drops, by path: those between two levels, or named like a key inside."""
+    """Return the inputs that unwrapping drops: between two levels, or named like an inner key."""
     inner = value_at(inputs, INPUT_WRAPPER)
     if not isinstance(inner, dict):
         return {}

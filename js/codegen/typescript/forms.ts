@@ -27,7 +27,8 @@ function asBoolean01(value: unknown): unknown {
   string: `
 /** Convert a number or boolean to a string, unless it needs an exponent. */
 function asString(value: unknown): unknown {
-  const isWritten = typeof value === "boolean" || (typeof value === "number" && !/e/.test(String(value)));
+  const isDecimal = typeof value === "number" && !/e/.test(String(value));
+  const isWritten = typeof value === "boolean" || isDecimal;
   return isWritten ? String(value) : value;
 }`,
   "default(…)": `
@@ -64,7 +65,7 @@ function keysCaseInsensitive(value: unknown): unknown {
   const names = Object.keys(value).map(folded);
   const isAlone = (name: string) => names.indexOf(name) === names.lastIndexOf(name);
   return Object.fromEntries(
-    Object.entries(value).map(([name, inner]) => [isAlone(folded(name)) ? folded(name) : name, inner]),
+    Object.keys(value).map((name) => [isAlone(folded(name)) ? folded(name) : name, value[name]]),
   );
 }`,
   "ignore-spaces": `
@@ -85,7 +86,8 @@ function collapseSpaces(value: unknown): unknown {
   trim: String.raw`
 /** Remove leading and trailing whitespace. */
 function trim(value: unknown): unknown {
-  return typeof value === "string" ? value.replace(/^\p{White_Space}+|\p{White_Space}+$/gu, "") : value;
+  if (typeof value !== "string") return value;
+  return value.replace(/^\p{White_Space}+|\p{White_Space}+$/gu, "");
 }`,
   "trim-end": String.raw`
 /** Remove trailing whitespace. */
@@ -127,7 +129,8 @@ function parsed(value: unknown): unknown {
   const numbers = withoutStrings(value).match(/[0-9][0-9.eE+-]*/g) ?? [];
   try {
     const found: unknown = JSON.parse(value);
-    const isLossless = countMembers(value) === countMembers(JSON.stringify(found)) && numbers.every(isExact);
+    const hasAllMembers = countMembers(value) === countMembers(JSON.stringify(found));
+    const isLossless = hasAllMembers && numbers.every(isExact);
     return Object(found) === found && isLossless ? found : value;
   } catch {
     return value;
@@ -161,14 +164,16 @@ function azureLocation(value: unknown): unknown {
 /** Normalize the letter case, hyphens and braces of a UUID. */
 function uuid(value: unknown): unknown {
   const bare = typeof value === "string" ? value.toLowerCase().replace(/^\{(.*)\}$/, "$1") : "";
-  const groups = /^([0-9a-f]{8})(-?)([0-9a-f]{4})\2([0-9a-f]{4})\2([0-9a-f]{4})\2([0-9a-f]{12})$/.exec(bare);
+  const pattern = /^([0-9a-f]{8})(-?)([0-9a-f]{4})\2([0-9a-f]{4})\2([0-9a-f]{4})\2([0-9a-f]{12})$/;
+  const groups = pattern.exec(bare);
   return groups === null ? value : [1, 3, 4, 5, 6].map((index) => groups[index]).join("-");
 }`,
   mac: String.raw`
 /** Normalize the letter case and separators of a MAC address. */
 function mac(value: unknown): unknown {
   const digits = typeof value === "string" ? value.toLowerCase().replace(/[:.-]/g, "") : "";
-  const isWritten = /^[^:.-]+$|^..(?:(?::..){5}|(?:-..){5})$|^....(?:\.....){2}$/.test(String(value));
+  const pattern = /^[^:.-]+$|^..(?:(?::..){5}|(?:-..){5})$|^....(?:\.....){2}$/;
+  const isWritten = pattern.test(String(value));
   return isWritten && /^[0-9a-f]{12}$/.test(digits) ? digits.replace(/..(?=.)/g, "$&:") : value;
 }`,
   "dns-name": String.raw`
@@ -181,7 +186,8 @@ function dnsName(value: unknown): unknown {
 /** Lowercase the domain of an email address or, with "local", the whole address. */
 function email(kind = ""): Convert {
   return (value) => {
-    if (typeof value !== "string" || !/^[^@]+@[^@]+$/.test(value) || hasWhitespace(value)) return value;
+    if (typeof value !== "string") return value;
+    if (!/^[^@]+@[^@]+$/.test(value) || hasWhitespace(value)) return value;
     return kind === "local" ? asciiLower(value) : value.replace(/@.*/, asciiLower);
   };
 }`,
@@ -192,7 +198,8 @@ function semver(value: unknown): unknown {
   const core = "v?(" + part + ")(?:\\.(" + part + "))?(?:\\.(" + part + "))?";
   const release = "(-" + name + "(?:\\." + name + ")*)?";
   const build = "(?:\\+[0-9A-Za-z-]+(?:\\.[0-9A-Za-z-]+)*)?";
-  const found = new RegExp("^" + core + release + build + "$").exec(typeof value === "string" ? value : "");
+  const pattern = new RegExp("^" + core + release + build + "$");
+  const found = pattern.exec(typeof value === "string" ? value : "");
   if (found === null) return value;
   const [, major, minor = "0", patch = "0", label = ""] = found;
   return [major, minor, patch].join(".") + label;
@@ -200,37 +207,44 @@ function semver(value: unknown): unknown {
   principal: `
 /** Convert an AWS account ID to its root ARN. */
 function principal(value: unknown): unknown {
-  return typeof value === "string" && /^[0-9]{12}$/.test(value) ? "arn:aws:iam::" + value + ":root" : value;
+  const isAccountId = typeof value === "string" && /^[0-9]{12}$/.test(value);
+  return isAccountId ? "arn:aws:iam::" + value + ":root" : value;
 }`,
   "enum-alias(ip-protocol)": `
 /** Convert an IP protocol number to its name. */
 function ipProtocol(value: unknown): unknown {
-  const names = new Map(Object.entries({ "-1": "all", 1: "icmp", 6: "tcp", 17: "udp", 58: "icmpv6" }));
+  const byNumber = { "-1": "all", 1: "icmp", 6: "tcp", 17: "udp", 58: "icmpv6" };
+  const names = new Map(Object.entries(byNumber));
   if (typeof value !== "string" && typeof value !== "number") return value;
   return names.get(folded(String(value))) ?? folded(String(value));
 }`,
   "enum-alias(bigquery-type)": `
 /** Resolve BigQuery type aliases. */
 function bigqueryType(value: unknown): unknown {
-  const names = new Map(Object.entries({ int64: "integer", float64: "float", bool: "boolean", struct: "record" }));
+  const byAlias = { int64: "integer", float64: "float", bool: "boolean", struct: "record" };
+  const names = new Map(Object.entries(byAlias));
   return typeof value === "string" ? (names.get(folded(value)) ?? folded(value)) : value;
 }`,
   "time-of-day": `
 /** Lowercase weekday names and zero-pad hours. */
 function timeOfDay(value: unknown): unknown {
-  const days = "mon(?:day)?|tue(?:sday)?|wed(?:nesday)?|thu(?:rsday)?|fri(?:day)?|sat(?:urday)?|sun(?:day)?";
+  const days =
+    "mon(?:day)?|tue(?:sday)?|wed(?:nesday)?|thu(?:rsday)?|fri(?:day)?|sat(?:urday)?|sun(?:day)?";
   const time = "(?:(?:" + days + "):)?(?:[01]?[0-9]|2[0-3]):[0-5][0-9]";
-  const isTime = typeof value === "string" && new RegExp("^" + time + "(?:-" + time + ")?$", "i").test(value);
+  const pattern = new RegExp("^" + time + "(?:-" + time + ")?$", "i");
+  const isTime = typeof value === "string" && pattern.test(value);
   return isTime ? value.toLowerCase().replace(/(?<![0-9])[0-9]:/g, "0$&") : value;
 }`,
   timestamp: String.raw`
 /** Convert an RFC 3339 timestamp to UTC. */
 function timestamp(value: unknown): unknown {
-  const pattern = /^([0-9-]{10})T([0-9]{2}:[0-9]{2}):([0-5][0-9])(\.[0-9]+)?(Z|[+-][0-9]{2}:[0-9]{2})$/i;
+  const pattern =
+    /^([0-9-]{10})T([0-9]{2}:[0-9]{2}):([0-5][0-9])(\.[0-9]+)?(Z|[+-][0-9]{2}:[0-9]{2})$/i;
   const found = pattern.exec(typeof value === "string" ? value : "");
   if (found === null) return value;
   const [, date = "", minute = "", second = "", fraction = "", offset = ""] = found;
-  const [day, moment] = [new Date(date + "T00:00Z"), new Date(date + "T" + minute + offset.toUpperCase())];
+  const day = new Date(date + "T00:00Z");
+  const moment = new Date(date + "T" + minute + offset.toUpperCase());
   // Date rolls invalid days over into the next month.
   if (Number.isNaN(moment.getTime()) || !day.toISOString().startsWith(date)) return value;
   return moment.toISOString().slice(0, 17) + second + fraction.replace(/\.?0*$/, "") + "Z";
@@ -239,15 +253,20 @@ function timestamp(value: unknown): unknown {
 /** Convert an RFC 3339 timestamp to UTC, without its seconds. */
 function timestampMinute(value: unknown): unknown {
   const found = timestamp(value);
-  return typeof found === "string" ? found.replace(/^([0-9-]{10}T[0-9]{2}:[0-9]{2}):[0-9.]+Z$/, "$1:00Z") : found;
+  if (typeof found !== "string") return found;
+  return found.replace(/^([0-9-]{10}T[0-9]{2}:[0-9]{2}):[0-9.]+Z$/, "$1:00Z");
 }`,
   "ssh-key(…)": String.raw`
 /** Normalize the whitespace in an SSH public key. With "ignore-comment", drop its comment. */
 function sshKey(kind = ""): Convert {
-  const pattern = /^((?:ssh-|ecdsa-sha2-|sk-)\S*)\s+((?:[A-Za-z0-9+/]+[ \t\r]*\n\s*)*[A-Za-z0-9+/]+={0,2})(?:[ \t]+(.*))?$/;
+  const algorithm = /((?:ssh-|ecdsa-sha2-|sk-)\S*)\s+/.source;
+  const encoded = /((?:[A-Za-z0-9+/]+[ \t\r]*\n\s*)*[A-Za-z0-9+/]+={0,2})/.source;
+  const pattern = new RegExp("^" + algorithm + encoded + "(?:[ \t]+(.*))?$");
   return (value) => {
-    const [, type, body = "", comment] = pattern.exec(typeof value === "string" ? value.trim() : "") ?? [];
-    const parts = [type, body.replace(/\s/g, ""), ...(comment && kind !== "ignore-comment" ? [comment] : [])];
+    const text = typeof value === "string" ? value.trim() : "";
+    const [, type, body = "", comment] = pattern.exec(text) ?? [];
+    const parts = [type, body.replace(/\s/g, "")];
+    if (comment && kind !== "ignore-comment") parts.push(comment);
     return type === undefined ? value : parts.join(" ");
   };
 }`,
@@ -256,21 +275,27 @@ function sshKey(kind = ""): Convert {
 function pem(value: unknown): unknown {
   const lines = typeof value === "string" ? value.split("\n").map((line) => line.trim()) : [];
   const text = lines.map((line) => line && line + "\n").join("");
-  const block = /(-----BEGIN (.*)-----\n(?:.*: .*\n)*)((?:[A-Za-z0-9+/=]+\n)+)(-----END \2-----\n)/g;
+  const block =
+    /(-----BEGIN (.*)-----\n(?:.*: .*\n)*)((?:[A-Za-z0-9+/=]+\n)+)(-----END \2-----\n)/g;
   if (text === "" || text.replace(block, "") !== "") return value;
-  return text.replace(block, (_all, begin, _label, body, end) => begin + body.replace(/\n/g, "") + "\n" + end);
+  const oneLine = (body: string) => body.replace(/\n/g, "") + "\n";
+  return text.replace(block, (_all, begin, _label, body, end) => begin + oneLine(body) + end);
 }`,
   "iso8601-duration": `
 /** Convert an ISO 8601 duration to months, days and seconds. */
 function iso8601Duration(value: unknown): unknown {
-  const parts = (units: string) => [...units].map((unit) => "(?:([0-9]+(?:[.,][0-9]+)?)" + unit + ")?").join("");
+  const part = (unit: string) => "(?:([0-9]+(?:[.,][0-9]+)?)" + unit + ")?";
+  const parts = (units: string) => [...units].map(part).join("");
   const pattern = new RegExp("^(-?)P(?=.)" + parts("YMWD") + "(?:T(?=.)" + parts("HMS") + ")?$");
-  const found = typeof value === "string" && !/[.,].*[A-Z].*[A-Z]/.test(value) ? pattern.exec(value) : null;
+  if (typeof value !== "string" || /[.,].*[A-Z].*[A-Z]/.test(value)) return value;
+  const found = pattern.exec(value);
   if (found === null) return value;
   const amounts = found.slice(2).map((amount = "0") => amount.replace(",", "."));
   const places = Math.max(...amounts.map((amount) => decimals(amount).length));
-  const [y = 0n, m = 0n, w = 0n, d = 0n, h = 0n, mi = 0n, s = 0n] = amounts.map((amount) => scaled(amount, places));
-  const [months, days, seconds] = [12n * y + m, 7n * w + d, 3600n * h + 60n * mi + s].map((sum) => plain(sum, places));
+  const counts = amounts.map((amount) => scaled(amount, places));
+  const [y = 0n, m = 0n, w = 0n, d = 0n, h = 0n, mi = 0n, s = 0n] = counts;
+  const sums = [12n * y + m, 7n * w + d, 3600n * h + 60n * mi + s];
+  const [months, days, seconds] = sums.map((sum) => plain(sum, places));
   const span = "P" + months + "M" + days + "DT" + seconds + "S";
   return span === "P0M0DT0S" ? span : found[1] + span;
 }`,
@@ -278,7 +303,8 @@ function iso8601Duration(value: unknown): unknown {
 /** Convert a duration to seconds. The argument is the unit for bare numbers. */
 function duration(bare = ""): Convert {
   const second = 10n ** 9n;
-  const units = new Map(Object.entries({ ms: 10n ** 6n, us: 1000n, "\u00b5s": 1000n, "\u03bcs": 1000n, ns: 1n }));
+  const subseconds = { ms: 10n ** 6n, us: 1000n, "\u00b5s": 1000n, "\u03bcs": 1000n, ns: 1n };
+  const units = new Map(Object.entries(subseconds));
   units.set("s", second).set("m", 60n * second).set("h", 3600n * second);
   if (bare === "d" || bare === "days") units.set("d", 24n * 3600n * second);
   const part = "([0-9]+\\.?[0-9]*|\\.[0-9]+)(" + [...units.keys()].join("|") + ")";
@@ -334,13 +360,15 @@ function sizeUnit(kind: string): Convert {
 function ip(value: unknown): unknown {
   const found = /^([^%]+)(%.+)?$/s.exec(typeof value === "string" ? value : "");
   const [, address = "", zone = ""] = found ?? [];
-  return ipVersion(address) === 6 ? new URL("http://[" + address + "]").hostname.slice(1, -1) + zone : value;
+  if (ipVersion(address) !== 6) return value;
+  return new URL("http://[" + address + "]").hostname.slice(1, -1) + zone;
 }`,
   cidr: String.raw`
 /** Convert a CIDR block to canonical form. */
 function cidr(value: unknown): unknown {
   const [, address = "", length = ""] = /^([^%]*)\/(0|[1-9][0-9]*)$/.exec(String(value)) ?? [];
-  const isNetwork = ipVersion(address) > 0 && Number(length) <= (ipVersion(address) === 6 ? 128 : 32);
+  const maxLength = ipVersion(address) === 6 ? 128 : 32;
+  const isNetwork = ipVersion(address) > 0 && Number(length) <= maxLength;
   return typeof value === "string" && isNetwork ? ip(address) + "/" + length : value;
 }`,
   "cidr(host)": `

@@ -2,6 +2,19 @@
 
 export const HELPERS = [
   `
+/** Copy an object, and pass each value through the converter for its key, if there is one. */
+function convertValues(props: object, converters: Record<string, Convert>): Props {
+  const entries = Object.entries(props).map(([name, value]) => {
+    const converter = member<Convert>(converters, name);
+    return [name, converter ? converter(value) : value];
+  });
+  return Object.fromEntries(entries);
+}`,
+  `
+function withoutKeys(props: object, names: string[]): Props {
+  return Object.fromEntries(Object.entries(props).filter(([name]) => !names.includes(name)));
+}`,
+  `
 /** Compare two values. An unknown value equals nothing. */
 function isSame(old: unknown, now: unknown): boolean {  @!computed
 function isSame(old: unknown, now: unknown, isComputed = false): boolean {  @computed
@@ -11,16 +24,19 @@ function isSame(old: unknown, now: unknown, isComputed = false): boolean {  @com
   }
   if (!isObject(old) || !isObject(now)) return old === now && !isUnknown(now);
   return Object.keys({ ...old, ...now }).every((key) => isSame(member(old, key), member(now, key)));  @!computed
-  return Object.keys({ ...old, ...now }).every((key) => isSame(member(old, key), member(now, key), isComputed));  @computed
+  const keys = Object.keys({ ...old, ...now });  @computed
+  return keys.every((key) => isSame(member(old, key), member(now, key), isComputed));  @computed
 }`,
   `
 /** Check that each changed value is a number that was added or did not shrink. */
 function grows(old: unknown, now: unknown): boolean {
   if (isSame(old, now)) return true;
   if ((isObject(old) && isObject(now)) || (Array.isArray(old) && Array.isArray(now))) {
-    return Object.keys({ ...old, ...now }).every((key) => grows(member(old, key), member(now, key)));
+    const keys = Object.keys({ ...old, ...now });
+    return keys.every((key) => grows(member(old, key), member(now, key)));
   }
-  const amount = (value: unknown) => (typeof value !== "object" && isNumeric(String(value)) ? Number(value) : NaN);
+  const amount = (value: unknown) =>
+    typeof value !== "object" && isNumeric(String(value)) ? Number(value) : NaN;
   return amount(now) >= (old === undefined ? -Infinity : amount(old));
 }`,
   `
@@ -56,7 +72,8 @@ function withoutEngineKeys<Value>(value: Value): Value {
   if (!isObject(value)) return value;
   const engineKeys: string[] = $ENGINE_KEYS;
   const members = Object.entries(value).filter(([key]) => !engineKeys.includes(key));
-  return Object.fromEntries(members.map(([key, inner]) => [key, withoutEngineKeys(inner)])) as Value;
+  const entries = members.map(([key, inner]) => [key, withoutEngineKeys(inner)]);
+  return Object.fromEntries(entries) as Value;
 }`,
   `
 function isObject(value: unknown): value is Props {
@@ -72,7 +89,9 @@ function isEmpty(value: unknown): boolean {
 /** Serialize a value with sorted keys. A missing value stays undefined. */
 function serialize(value: unknown): string | undefined {
   return JSON.stringify(value, (_name, inner: unknown) =>
-    isObject(inner) ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1))) : inner,
+    isObject(inner)
+      ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : inner,
   );
 }`,
   `
@@ -86,7 +105,8 @@ function inOrder<Item>(items: readonly Item[], text: (item: Item) => string | un
 function plain(amount: bigint, places: number): string {
   const digits = String(amount < 0n ? -amount : amount).padStart(places + 1, "0");
   const point = digits.length - places;
-  return (amount < 0n ? "-" : "") + (digits.slice(0, point) + "." + digits.slice(point)).replace(/\.?0*$/, "");
+  const sign = amount < 0n ? "-" : "";
+  return sign + (digits.slice(0, point) + "." + digits.slice(point)).replace(/\.?0*$/, "");
 }`,
   `
 /** Return the digits after the decimal point. */
@@ -102,7 +122,8 @@ function scaled(amount: string, places: number): bigint {
 /** Convert a quantity to base units. Unit factors are in billionths. */
 function measured(value: unknown, amount: string, units: Map<string, bigint>): unknown {
   const pattern = new RegExp("^(" + amount + ")(" + [...units.keys()].join("|") + ")$");
-  const [, found = "", unit = ""] = typeof value === "object" ? [] : (pattern.exec(String(value)) ?? []);
+  if (typeof value === "object") return value;
+  const [, found = "", unit = ""] = pattern.exec(String(value)) ?? [];
   const places = decimals(found).length;
   return found === "" ? value : plain(scaled(found, places) * (units.get(unit) ?? 0n), places + 9);
 }`,
@@ -125,9 +146,9 @@ function isExact(written: string): boolean {
   String.raw`
 /** Fold letter case, except for the dotless i and letters that expand to several characters. */
 function folded(text: string): string {
-  const forms = (letter: string) => [letter.toUpperCase().toLowerCase(), letter.toLowerCase(), letter];
+  const forms = (char: string) => [char.toUpperCase().toLowerCase(), char.toLowerCase(), char];
   const isOne = (form: string) => [...form].length === 1;
-  return [...text].map((letter) => (letter === "\u0131" ? letter : forms(letter).find(isOne))).join("");
+  return [...text].map((char) => (char === "\u0131" ? char : forms(char).find(isOne))).join("");
 }`,
   String.raw`
 /** Return 4 or 6 for an IP address, and 0 for other strings. */

@@ -11,7 +11,8 @@ export const RELATIONS = {
 /** Treat numbers that round to the same 32-bit float as equal. */
 function float32(old: unknown, now: unknown): boolean {
   const [one, other] = [asNumber(old), asNumber(now)];
-  return typeof one === "number" && typeof other === "number" && Math.fround(one) === Math.fround(other);
+  if (typeof one !== "number" || typeof other !== "number") return false;
+  return Math.fround(one) === Math.fround(other);
 }`,
   "path-suffix": `
 /** Treat a path as equal to its trailing segments. */
@@ -25,16 +26,20 @@ function pathSuffix(old: unknown, now: unknown): boolean {
 function gcpLink(old: unknown, now: unknown): boolean {
   const version = "^([^/]*/)??(v[0-9]+((alpha|beta)[0-9]*)?|alpha|beta)/";
   const prefix = new RegExp(version + "(?=(projects|organizations|folders|billingAccounts)/)");
-  const relative = (link: string) => link.replace(/^(https?:)?\/\/[^/]+\/(?=.)/, "").replace(prefix, "");
-  return typeof old === "string" && typeof now === "string" && pathSuffix(relative(old), relative(now));
+  const origin = /^(https?:)?\/\/[^/]+\/(?=.)/;
+  const relative = (link: string) => link.replace(origin, "").replace(prefix, "");
+  if (typeof old !== "string" || typeof now !== "string") return false;
+  return pathSuffix(relative(old), relative(now));
 }`,
   "arn-id": `
 /** Treat an ARN as equal to the name or ID that it ends with. */
 function arnId(old: unknown, now: unknown): boolean {
   if (typeof old !== "string" || typeof now !== "string") return false;
   // A log group's ARN may end in a stream wildcard.
-  const [a = "", b = ""] = [old, now].map((text) => text.replace(/^(arn:aws[^:]*:logs:[^:]*:[^:]*:.+):[*]$/, "$1"));
-  const [one, other] = [a, b].map((text) => /^arn:aws[^:]*:[^:]+:[^:]*:[^:]*(:.+)$/.exec(text)?.[1]);
+  const logGroup = /^(arn:aws[^:]*:logs:[^:]*:[^:]*:.+):[*]$/;
+  const [a = "", b = ""] = [old, now].map((text) => text.replace(logGroup, "$1"));
+  const pattern = /^arn:aws[^:]*:[^:]+:[^:]*:[^:]*(:.+)$/;
+  const [one, other] = [a, b].map((text) => pattern.exec(text)?.[1]);
   const [resource, name] = one === undefined ? [other, a] : [one, b];
   if (resource === undefined || (one && other) || name === "" || name.includes("*")) return a === b;
   return resource.endsWith("/" + name) || resource.endsWith(":" + name);
@@ -43,12 +48,14 @@ function arnId(old: unknown, now: unknown): boolean {
 /** Treat the versions as equal if the new one is a prefix of the old one. */
 function versionPrefix(old: unknown, now: unknown): boolean {
   if (typeof old !== "string" || typeof now !== "string" || !old.startsWith(now)) return false;
-  return /[0-9]/.test(now) && /[0-9A-Za-z]$/.test(now) && /^[._][0-9A-Za-z]/.test(old.slice(now.length));
+  const isVersion = /[0-9]/.test(now) && /[0-9A-Za-z]$/.test(now);
+  return isVersion && /^[._][0-9A-Za-z]/.test(old.slice(now.length));
 }`,
   autoname: `
 /** Ignore a random suffix of seven hexadecimal digits. */
 function autoname(old: unknown, now: unknown): boolean {
-  const stem = (name: unknown) => /^(.+-)[0-9a-f]{7}$/s.exec(typeof name === "string" ? name : "")?.[1];
+  const pattern = /^(.+-)[0-9a-f]{7}$/s;
+  const stem = (name: unknown) => pattern.exec(typeof name === "string" ? name : "")?.[1];
   return stem(old) !== undefined && stem(old) === stem(now);
 }`,
   "default-block": `
@@ -56,7 +63,7 @@ function autoname(old: unknown, now: unknown): boolean {
 function defaultBlock(old: unknown, now: unknown): boolean {
   const isZero = (value: unknown): boolean =>
     typeof value === "object" && value !== null ? Object.values(value).every(isZero) : !value;
-  const isNone = (value: unknown) => (value ?? null) === null || (Array.isArray(value) && value.length === 0);
+  const isNone = (value: unknown) => isNull(value) || (Array.isArray(value) && value.length === 0);
   const isBlock = (value: unknown) => {
     const block: unknown = Array.isArray(value) && value.length === 1 ? value[0] : value;
     return isNone(value) || (isObject(block) && isZero(block));

@@ -3,11 +3,25 @@
 // The rules are built by a function, because Pulumi cannot serialize the maps that some keywords capture.
 
 export const TREE_RULES = `
-/** Return the rules. "keys" names nested properties, "each" list elements, and "others" the rest. */
+/** Return the rules: "keys" for properties, "each" for list elements, "others" for the rest. */
 function rules(): Rule {
   // computed ignores a key that the inputs omit only in a state that outputs() did not write.  @computedScope
   // Under writeOnly, outputs() stores the input instead of the response.  @writeOnly
   return $TABLE;
+}`;
+
+export const TREE_DIFF = `
+/** Tell Pulumi whether to update or replace the resource. */
+export async function diff(_id: string, olds: object, news: object) {
+  const [old, now] = [withoutEngineKeys(olds), withoutEngineKeys(news)];
+  const actions = compareProps(old, now);
+  const forcing = [...actions].filter(([, action]) => action >= REPLACE);
+  const replaces = forcing.map(([name]) => name).sort();
+  const [root, unchanged] = [rules(), propertiesOf(old).filter((name) => !actions.has(name))];  @stable
+  const stables = unchanged.filter((name) => child(root, name).stable).sort();  @stable
+  const isUnique = [...actions.values()].includes(DELETE_FIRST);  @unique
+  const changes = actions.size > 0;
+  return { changes, replaces, $STABLES, deleteBeforeReplace: $DELETES_FIRST };
 }`;
 
 export const TREE = [
@@ -20,17 +34,6 @@ export function normalize(props: object): Props {
 /** Return the names of the properties that changed. */
 export function changed(old: object, now: object): string[] {
   return [...compareProps(old, now).keys()];
-}`,
-  `
-/** Tell Pulumi whether to update or replace the resource. */
-export async function diff(_id: string, olds: object, news: object) {
-  const [old, now] = [withoutEngineKeys(olds), withoutEngineKeys(news)];
-  const actions = compareProps(old, now);
-  const replaces = [...actions].flatMap(([name, action]) => (action >= REPLACE ? [name] : [])).sort();
-  const [root, unchanged] = [rules(), propertiesOf(old).filter((name) => !actions.has(name))];  @stable
-  const stables = unchanged.filter((name) => child(root, name).stable).sort();  @stable
-  const isUnique = [...actions.values()].includes(DELETE_FIRST);  @unique
-  return { changes: actions.size > 0, replaces, $STABLES, deleteBeforeReplace: $DELETES_FIRST };
 }`,
 ];
 
@@ -62,7 +65,7 @@ type Rule = {
   named?: Record<string, Rule>;  @named
   each?: Rule;
   others?: Rule;
-  /** The part of _inputKeys for this value. Undefined if the state does not name the inputs around it. */  @excuses
+  /** This value's part of _inputKeys. Undefined if the state does not name the inputs here. */  @excuses
   names?: unknown;  @excuses
   inheritsCost?: boolean;  @computedScope
 };`,
@@ -83,7 +86,8 @@ function configured(old: object, now: object): Props {
   const isGiven = (name: string) => member(now, name) !== undefined;  @!pulumi
   const isGiven = (name: string) => !isNull(member(now, name));  @pulumi
   return Object.fromEntries(Object.entries(old).filter(([name]) => isGiven(name)));  @!optional
-  return Object.fromEntries(Object.entries(old).filter(([name]) => isGiven(name) || ownRule(rules(), name).optional));  @optional
+  const isCompared = (name: string) => isGiven(name) || ownRule(rules(), name).optional;  @optional
+  return Object.fromEntries(Object.entries(old).filter(([name]) => isCompared(name)));  @optional
 }`,
   `
 /** Return the action that the difference between two values requires. */
@@ -96,15 +100,18 @@ function compare(old: unknown, now: unknown, rule: Rule): number {
   const [before, after] = [old, now];  @!form @!oneOrMany
   const values = [convert(old, rule), convert(now, rule)];  @form @oneOrMany
   const values = [old, now];  @!form @oneOrMany
-  const areLists = rule.oneOrMany && values.some((value) => Array.isArray(value) && value.length > 0);  @oneOrMany
+  const areLists = rule.oneOrMany && values.some((side) => Array.isArray(side) && side.length > 0);  @oneOrMany
   const [before, after] = areLists ? values.map(oneOrMany) : values;  @oneOrMany
   // In embedded JSON, null is a value.  @pulumi @json
   if ([old, now].some((value) => parsed(value) !== value)) rule = { ...rule, pulumi: false };  @pulumi @json
   // The state does not name the inputs inside a JSON string.  @json @excuses
-  if (typeof old === "string" && isContainer(rule.names) && !isEmpty(rule.names)) rule = { ...rule, names: true };  @json @excuses
+  if (typeof old === "string" && isContainer(rule.names) && !isEmpty(rule.names)) {  @json @excuses
+    rule = { ...rule, names: true };  @json @excuses
+  }  @json @excuses
   if (isObject(before) && isObject(after)) {
     const actions = compareKeys(before, after, rule);  @!ignoreKeyCase
-    const actions = compareKeys(rule.ignoreKeyCase ? respelled(before, after) : before, after, rule);  @ignoreKeyCase
+    const matched = rule.ignoreKeyCase ? respelled(before, after) : before;  @ignoreKeyCase
+    const actions = compareKeys(matched, after, rule);  @ignoreKeyCase
     return Math.max(SAME, ...new Set(actions.values()));
   }
   if (Array.isArray(before) && Array.isArray(after)) return compareItems(before, after, rule);
@@ -154,12 +161,15 @@ function compareItems(old: unknown[], now: unknown[], rule: Rule): number {
   `
 /** Return the action for a value that changed. */
 function actionFor({{!values:_}}old: unknown, {{!values,!computedScope:_}}now: unknown, rule: Rule): number {
-  // Removing an input that the service can set replaces only if it changes an immutable value around it.  @computedScope
+  // Removing an input that the service can set replaces only inside an immutable value.  @computedScope
   const isOmitted = now === undefined{{optional: || (now === null && rule.optional !== undefined)}};  @computedScope
   const isInImmutable = rule.inheritsCost && rule.cost === "immutable";  @computedScope
-  if (isOmitted && !isInImmutable && rule.names !== undefined && rule.scope?.includes(computed)) return UPDATE;  @computedScope
+  const isComputedInput = rule.names !== undefined && rule.scope?.includes(computed);  @computedScope
+  if (isOmitted && isComputedInput && !isInImmutable) return UPDATE;  @computedScope
   if (![old, now].some(isUnknown)) [old, now] = [withoutUnset(old, rule), withoutUnset(now, rule)];  @innerCost @unset
-  const allowed = old === undefined ? "increase-only" : now === undefined ? "decrease-only" : "mutable";  @innerCost @direction
+  let allowed = "mutable";  @innerCost @direction
+  if (old === undefined) allowed = "increase-only";  @innerCost @direction
+  else if (now === undefined) allowed = "decrease-only";  @innerCost @direction
   const replaces = rule.cost === "immutable";  @!replaceOnChanges @!values
   const replaces = rule.cost === "immutable" || rule.replaceOnChanges;  @replaceOnChanges @!values
   const replaces =  @values
@@ -177,7 +187,8 @@ function isAllowed(old: unknown, now: unknown, rule: Rule): boolean {
   [old, now] = [old, now].map((side) => (isMissing(side, rule) ? undefined : side));  @unset
   [old, now] = [convert(old, rule), convert(now, rule)];  @form
   const sides = rule.cost === "increase-only" ? [old, now] : [now, old];
-  const amount = (value: unknown) => (typeof value !== "object" && isNumeric(String(value)) ? Number(value) : null);
+  const amount = (value: unknown) =>
+    typeof value !== "object" && isNumeric(String(value)) ? Number(value) : null;
   const [low = null, high = null] = sides.map((side) => amount(side ?? rule.default));  @default
   const [low = null, high = null] = sides.map(amount);  @!default
   return high !== null && (low === null ? sides[0] === undefined : low <= high);
@@ -197,7 +208,8 @@ function hasImmutable(value: unknown, rule: Rule, allowed: string): boolean {  @
     const own = ownRule(rule, step);  @!named
     const own = ownRule(forItems(rule, part), step);  @named
     if (own.default !== undefined && own.cost !== undefined && allowed !== "mutable") {  @default
-      return allowed === "increase-only" ? !isAllowed(undefined, part, own) : !isAllowed(part, undefined, own);  @default
+      const [old, now] = allowed === "increase-only" ? [undefined, part] : [part, undefined];  @default
+      return !isAllowed(old, now, own);  @default
     }  @default
     const isImmutable = own.cost === "immutable";  @!direction
     const isImmutable = ![undefined, "mutable", allowed].includes(own.cost);  @direction
@@ -210,10 +222,10 @@ function hasImmutable(value: unknown, rule: Rule, allowed: string): boolean {  @
   `
 /** Drop the members that equal a missing one. */
 function withoutUnset(value: unknown, rule: Rule): unknown {
-  if (Array.isArray(value)) return value.map((item, index) => withoutUnset(item, ownRule(rule, index)));
+  if (Array.isArray(value)) return value.map((item, at) => withoutUnset(item, ownRule(rule, at)));
   if (!isObject(value)) return value;
-  const members = Object.entries(value).filter(([key, inner]) => !isMissing(inner, ownRule(rule, key)));
-  return Object.fromEntries(members.map(([key, inner]) => [key, withoutUnset(inner, ownRule(rule, key))]));
+  const keys = Object.keys(value).filter((key) => !isMissing(value[key], ownRule(rule, key)));
+  return Object.fromEntries(keys.map((key) => [key, withoutUnset(value[key], ownRule(rule, key))]));
 }`,
   `
 /** Check whether the normalizers make a value equal to a missing one. */
@@ -235,7 +247,7 @@ function isUnset(value: unknown, rule: Rule): boolean {
     return Object.entries(value).every(([key, inner]) => isUnset(inner, child(rule, key)));  @block @!computedScope
     return Object.entries(value).every(([key, inner]) => isKept(inner, child(rule, key)));  @block @computedScope
   }  @block
-  return Array.isArray(value) ? value.length === 0 : (value ?? null) === null || rule.optional.includes(value);
+  return Array.isArray(value) ? value.length === 0 : isNull(value) || rule.optional.includes(value);
 }`,
   `
 /** Check whether a key is ignored when only the old value has it. */
@@ -246,7 +258,8 @@ function isExtra(key: string, rule: Rule): boolean {
   `
 /** Spell the old keys as the new ones, unless several differ only in letter case. */
 function respelled(old: Props, now: Props): Props {
-  const spellings = (side: Props, key: string) => Object.keys(side).filter((each) => folded(each) === folded(key));
+  const spellings = (side: Props, key: string) =>
+    Object.keys(side).filter((each) => folded(each) === folded(key));
   const respell = (key: string) => {
     const [olds, [only = key, ...others]] = [spellings(old, key), spellings(now, key)];
     return olds.length === 1 && others.length === 0 ? only : key;
@@ -256,7 +269,9 @@ function respelled(old: Props, now: Props): Props {
   `
 /** Move each new element of an unordered list to the index of its old counterpart. */
 function align(old: unknown[], now: unknown[], rule: Rule): unknown[] {
-  if (rule.set) return reorder(old, now, (i, j) => compare(old[i], now[j], child(rule, i)) === SAME);  @set
+  if (rule.set) {  @set
+    return reorder(old, now, (i, j) => compare(old[i], now[j], child(rule, i)) === SAME);  @set
+  }  @set
   if (rule.keyed) {  @keyed
     const [before, after] = [keysOf(old, rule), keysOf(now, rule)];  @keyed
     return reorder(old, now, (i, j) => Boolean(before[i]) && before[i] === after[j]);  @keyed
@@ -265,18 +280,25 @@ function align(old: unknown[], now: unknown[], rule: Rule): unknown[] {
 }`,
   `
 /** Pair as many matching elements as possible. The others take the places that remain. */
-function reorder(old: unknown[], now: unknown[], matches: (i: number, j: number) => boolean): unknown[] {
+function reorder(
+  old: unknown[],
+  now: unknown[],
+  matches: (i: number, j: number) => boolean,
+): unknown[] {
   // For each new element, its old index or -1.
   const partners = now.map((_, j) => (j < old.length && matches(j, j) ? j : -1));
   const assign = (i: number, tried: Set<number>): boolean => {
     let j = partners.findIndex((rival, j) => rival < 0 && matches(i, j));
-    if (j < 0) j = partners.findIndex((rival, j) => !tried.has(j) && matches(i, j) && assign(rival, tried.add(j)));
+    const canBeFreed = (rival: number, at: number) =>
+      !tried.has(at) && matches(i, at) && assign(rival, tried.add(at));
+    if (j < 0) j = partners.findIndex(canBeFreed);
     if (j >= 0) partners[j] = i;
     return j >= 0;
   };
   for (const i of [...old.keys()].filter((i) => partners[i] !== i)) assign(i, new Set());
   const vacancy = (j: number): number => ((partners[j] ?? -1) < 0 ? j : vacancy(partners[j] ?? -1));
-  return (old.length < now.length ? now : old).map((_, i) => now[partners.includes(i) ? partners.indexOf(i) : vacancy(i)]);
+  const longer = old.length < now.length ? now : old;
+  return longer.map((_, i) => now[partners.includes(i) ? partners.indexOf(i) : vacancy(i)]);
 }`,
   `
 /** Return each element's key, or "" if it has none. Return no keys if one repeats. */
@@ -287,7 +309,9 @@ function keysOf(items: unknown[], rule: Rule): string[] {
     const isKey = values.some((value) => value !== undefined);
     if (!isKey || values.some((value) => Object(value) === value || isUnknown(value))) return "";
     const form = (name: string, value: unknown) => convert(value, ownRule(ownRule(rule, 0), name));  @form
-    return JSON.stringify(names.map((name, at) => (values[at] === undefined ? null : form(name, values[at]))));  @form
+    return JSON.stringify(  @form
+      names.map((name, at) => (values[at] === undefined ? null : form(name, values[at]))),  @form
+    );  @form
     return JSON.stringify(values);  @!form
   });
   const known = keys.filter((key) => key !== "");
@@ -303,7 +327,8 @@ function canonical(value: unknown, rule: Rule): unknown {
     return value.map((item, index) => canonical(item, ownRule(rule, index)));  @!order
     const items = value.map((item, index) => canonical(item, ownRule(rule, index)));  @order
     const keys = keysOf(items, rule);  @keyed
-    if (keys.length > 0 && !keys.includes("")) return [...keys].sort().map((key) => items[keys.indexOf(key)]);  @keyed
+    const hasKeys = keys.length > 0 && !keys.includes("");  @keyed
+    if (hasKeys) return [...keys].sort().map((key) => items[keys.indexOf(key)]);  @keyed
     return rule.set ? unordered(items) : items;  @set
     return items;  @order @!set
   }
@@ -333,7 +358,7 @@ function child(rule: Rule, step: Key): Rule {
   return { ...Object.fromEntries(above), ...ownRule(rule, step){{excuses:, names}}{{computedScope:, inheritsCost}} };
 }`,
   `
-/** Return the names for a key or index. There are none inside a returned value that the state holds whole. */
+/** Return the names for a key or index. A returned value that is stored whole has none inside. */
 function namesAt(rule: Rule, step: Key): unknown {
   const isOwnInput = rule.names === false && rule.scope?.includes(writeOnly);  @writeOnly
   const names = member(rule.names, step);
@@ -344,13 +369,13 @@ function namesAt(rule: Rule, step: Key): unknown {
 /** Return a list's rule for an element that a rule may select by its key. */
 function forItems(rule: Rule, ...items: unknown[]): Rule {
   const names = items.filter(isObject).map((item) => member(item, rule.keyed?.[0] ?? ""));
-  const own = names.map((name) => typeof name === "string" && member<Rule>(rule.named, name)).find(Boolean);
+  const selected = names.map((name) => typeof name === "string" && member<Rule>(rule.named, name));
+  const own = selected.find(Boolean);
   return own ? { ...rule, each: own } : rule;
 }`,
   `
 function ownRule(rule: Rule, step: Key): Rule {
-  return (typeof step === "number" ? rule.each : member<Rule>(rule.keys, step)) ?? rule.others ?? {};  @!at
-  const own = typeof step === "number" ? (rule.at?.[step] ?? rule.each) : member<Rule>(rule.keys, step);  @at
-  return own ?? rule.others ?? {};  @at
+  if (typeof step === "number") return {{at:rule.at?.[step] ?? }}rule.each ?? rule.others ?? {};
+  return member<Rule>(rule.keys, step) ?? rule.others ?? {};
 }`,
 ];

@@ -16,7 +16,7 @@ function unwrappedSides(olds: object, news: object): [Props, Props] {
   return [flat(old), flat(news)];  @inputWrapper
 }`,
   `
-/** Merge the object in a wrapper with the keys beside it that \`other\` has too. Without the wrapper, copy it. */
+/** Merge the object in a wrapper, if any, with the keys beside it that \`other\` has too. */
 function unwrapped(props: object, wrapper: Key[], other = props): Props {
   const inner = valueAt(props, wrapper);
   if (!isObject(inner)) return { ...props };
@@ -25,15 +25,17 @@ function unwrapped(props: object, wrapper: Key[], other = props): Props {
   return { ...objectOf(beside, (key) => member(props, key)), ...inner };
 }`,
   `
-/** Return the inputs that unwrapping drops, by path: those between two levels, or named like a key inside. */
+/** Return the inputs that unwrapping drops: between two levels, or named like an inner key. */
 function shadowed(inputs: object): Props {
   const inner = valueAt(inputs, INPUT_WRAPPER);
   if (!isObject(inner)) return {};
 
   const entries = INPUT_WRAPPER.flatMap((step, depth) => {
     const path = INPUT_WRAPPER.slice(0, depth);
-    const isDropped = (key: string) => key !== String(step) && (depth > 0 || member(inner, key) !== undefined);
-    const members = Object.entries(valueAt(inputs, path) as object).filter(([key]) => isDropped(key));
+    const isDropped = (key: string) =>
+      key !== String(step) && (depth > 0 || member(inner, key) !== undefined);
+    const outer = valueAt(inputs, path) as object;
+    const members = Object.entries(outer).filter(([key]) => isDropped(key));
     return members.map(([key, value]) => [["", ...path, key].join("/"), value]);
   });
   return Object.fromEntries(entries);
@@ -44,10 +46,11 @@ function wrappedLike(inputs: object, state: Props): Props {
   const inner = valueAt(inputs, INPUT_WRAPPER);
   if (!isObject(inner)) return state;
 
-  const beside = Object.keys(inputs).filter((key) => key !== INPUT_WRAPPER[0] && member(inner, key) === undefined);
-  const inside = objectOf(Object.keys(state), (key) => (beside.includes(key) ? undefined : state[key]));
+  const isBeside = (key: string) => key !== INPUT_WRAPPER[0] && member(inner, key) === undefined;
+  const beside = new Set(Object.keys(inputs).filter(isBeside));
+  const inside = objectOf(Object.keys(state), (key) => (beside.has(key) ? undefined : state[key]));
   const wrapped = withValueAt(inputs, INPUT_WRAPPER, inside);
-  return objectOf(Object.keys(inputs), (key) => member(beside.includes(key) ? state : wrapped, key));
+  return objectOf(Object.keys(inputs), (key) => member(beside.has(key) ? state : wrapped, key));
 }`,
   `
 function valueAt(value: unknown, path: Key[]): unknown {

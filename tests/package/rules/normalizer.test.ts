@@ -222,13 +222,8 @@ const LANGUAGES: [
   run: (trials: readonly Trial[]) => Promise<Answers[]>,
   withoutForms: string,
 ][] = [
-  ["Python", whyreplace.toPython, runPython, "forms = {} and "],
-  [
-    "TypeScript",
-    whyreplace.toTypeScript,
-    runTypeScript,
-    "const forms: Record<string, Convert> = Object() || ",
-  ],
+  ["Python", whyreplace.toPython, runPython, "{} and "],
+  ["TypeScript", whyreplace.toTypeScript, runTypeScript, "Object() || "],
 ];
 
 describe.each(LANGUAGES)("in %s", (language, written, run, withoutForms) => {
@@ -244,7 +239,7 @@ describe.each(LANGUAGES)("in %s", (language, written, run, withoutForms) => {
     hostile: { source: written(HOSTILE_RULES), pairs: [{ old: {}, now: {} }] },
     topic: { source: topic, pairs: [] },
     removed: { source: removed("inputs"), pairs: [] },
-    broken: { source: topic.replace(/(?:const )?forms(?:: [^=]+)? = /, withoutForms), pairs: [] },
+    broken: { source: topic.replace(/(?<=return convert_?values\(props, )/i, withoutForms), pairs: [] },
   };
   let answers: Answers[];
   const answerOf = (name: string) => answers[asked.length + Object.keys(alone).indexOf(name)];
@@ -279,6 +274,12 @@ describe.each(LANGUAGES)("in %s", (language, written, run, withoutForms) => {
   runs("each word that is known means what it means to the package", () => {
     expect(known.length).toBeGreaterThan(50);
     expect(disagreements(MUTATED.length)).toEqual([]);
+  });
+
+  test("no line is wider than the page's dialog", () => {
+    const sources = [topic, ...asked.map(({ rules }) => written(rules))];
+    const lines = new Set(sources.flatMap((source) => source.split("\n")));
+    expect([...lines].filter((line) => line.length > 100)).toEqual([]);
   });
 
   runs("values are left as they are, and have one shape for good", () => {
