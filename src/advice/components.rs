@@ -1,48 +1,106 @@
 //! Finds the Pulumi components whose rename explains that of their children.
 //!
-//! Children inherit an alias: if `sales` has the alias `orders`, its child `sales-db` gets `orders-db`.
+//! ```text
+//! - Store orders             + Store sales             <- needs the alias `orders`
+//! -   Table orders-items     +   Table sales-items     <- inherits `orders-items`
+//! -   Topic log-orders       +   Topic log-sales       <- needs its own alias
+//! ```
 
+use crate::model::Place;
 use crate::plan::{ChangeId, ReviewedPlan};
-use crate::schema::Action;
+use crate::schema::{Action, AddressMove};
+use json_diff::sort::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A deletion and the creation that takes its place.
-pub type Rename = [ChangeId; 2];
+#[derive(Default)]
+pub struct RenamedComponents {
+    /// By the deleted child. Built on first use.
+    outermost: Option<BTreeMap<ChangeId, RenamePair>>,
+}
 
-/// For each renamed object, the outermost component whose alias it would inherit.
-pub fn renamed_components(plan: &ReviewedPlan) -> BTreeMap<ChangeId, Rename> {
-    let changes = plan.changes();
-    let components = ChangeId::all(changes.len()).filter(|id| changes[*id].is_component);
-    let by_urn: BTreeMap<_, _> = components.map(|id| (&changes[id].address, id)).collect();
+impl RenamedComponents {
+    /// The rename of the outermost component whose alias a deleted object would inherit.
+    pub fn around(&mut self, plan: &ReviewedPlan, child: ChangeId) -> Option<AddressMove> {
+        let component = self.outermost.get_or_insert_with(|| outermost_renames(plan)).get(&child)?;
+        let [from, to] = [component.old, component.new].map(|id| plan.changes()[id].address.clone());
+        Some(AddressMove { from, to })
+    }
+}
 
-    let parents_of = |&[old, new]: &Rename| {
-        let parent = |child: ChangeId, action| {
-            let found = *by_urn.get(changes[child].pulumi.parent.as_ref()?)?;
-            // A parent's URN has fewer types, which also rules out a cycle.
-            let [outer, inner] = [found, child].map(|id| changes[id].address.matches('$').count());
-            (outer < inner && plan.happens(found) == action).then_some(found)
-        };
-        let parents = [parent(old, Action::Delete)?, parent(new, Action::Create)?];
+/// A deletion, and the creation that takes its place.
+#[derive(Clone, Copy)]
+struct RenamePair {
+    old: ChangeId,
+    new: ChangeId,
+}
 
-        let name = |id: ChangeId| changes[id].address.splitn(4, "::").last().unwrap_or_default();
-        let suffix = name(new).strip_prefix(name(parents[1]));
-        let inherited = suffix.map_or(name(new).to_owned(), |suffix| [name(parents[0]), suffix].concat());
-        (inherited == name(old) && changes[old].r#type == changes[new].r#type).then_some(parents)
-    };
+fn outermost_renames(plan: &ReviewedPlan) -> BTreeMap<ChangeId, RenamePair> {
+    let tree = ComponentTree::new(plan);
+    let mut outermost = BTreeMap::new();
+    let mut partners: BTreeMap<ChangeId, BTreeSet<ChangeId>> = BTreeMap::new();
 
-    let mut found = BTreeMap::new();
-    let mut partners: BTreeMap<ChangeId, BTreeSet<Rename>> = BTreeMap::new();
-    for child in ChangeId::all(changes.len()) {
-        let Some(slot) = plan.matching().destination[child] else { continue };
-        for rename in std::iter::successors(parents_of(&[child, slot.change]), parents_of) {
-            found.insert(child, rename);
-            for component in rename {
-                partners.entry(component).or_default().insert(rename);
-            }
+    for child in ChangeId::all(plan.changes().len()) {
+        let Some(destination) = plan.matching().destination[child] else { continue };
+        let mut inner = RenamePair { old: child, new: destination.change };
+        while let Some(parent) = tree.renamed_parent(inner) {
+            outermost.insert(child, parent);
+            partners.entry(parent.old).or_default().insert(parent.new);
+            partners.entry(parent.new).or_default().insert(parent.old);
+            inner = parent;
         }
     }
 
     // One alias can neither split a component nor merge two.
-    found.retain(|_, rename| rename.iter().all(|component| partners[component].len() == 1));
-    found
+    outermost.retain(|_, pair| partners[&pair.old].len() == 1 && partners[&pair.new].len() == 1);
+    outermost
+}
+
+struct ComponentTree<'p> {
+    plan: &'p ReviewedPlan,
+    by_address: BTreeMap<&'p str, ChangeId>,
+}
+
+impl<'p> ComponentTree<'p> {
+    fn new(plan: &'p ReviewedPlan) -> Self {
+        let changes = plan.changes();
+        let components = ChangeId::all(changes.len()).filter(|id| changes[*id].is_component);
+        ComponentTree { plan, by_address: components.map(|id| (changes[id].address.as_str(), id)).gather() }
+    }
+
+    /// The old and new parent, if an alias between them would also keep the child.
+    fn renamed_parent(&self, child: RenamePair) -> Option<RenamePair> {
+        let parent = RenamePair { old: self.parent(child.old)?, new: self.parent(child.new)? };
+        if self.plan.happens(parent.old) != Action::Delete || self.plan.happens(parent.new) != Action::Create
+        {
+            return None;
+        }
+
+        let changes = self.plan.changes();
+        let keeps_type = changes[child.old].r#type == changes[child.new].r#type;
+        let inherits_old_name = self.inherited_name(child.new, parent) == self.place(child.old).name;
+        (keeps_type && inherits_old_name).then_some(parent)
+    }
+
+    fn parent(&self, child: ChangeId) -> Option<ChangeId> {
+        let address = self.plan.changes()[child].pulumi.parent.as_deref()?;
+        let parent = *self.by_address.get(address)?;
+
+        // This excludes the stack, and any cycle in a damaged input.
+        let is_nested = self.place(child).module.len() > self.place(parent).module.len();
+        is_nested.then_some(parent)
+    }
+
+    /// If a child's name starts with its parent's, the engine substitutes the parent's old name.
+    fn inherited_name(&self, child: ChangeId, parent: RenamePair) -> String {
+        let name = self.place(child).name;
+        match name.strip_prefix(&self.place(parent.new).name) {
+            Some(suffix) => self.place(parent.old).name + suffix,
+            None => name,
+        }
+    }
+
+    fn place(&self, id: ChangeId) -> Place {
+        let change = &self.plan.changes()[id];
+        (change.tool.parse_address)(&change.address)
+    }
 }

@@ -1,13 +1,13 @@
 //! Collects the advice for a plan's causes and resources.
 
-use super::components::{Rename, renamed_components};
+use super::components::RenamedComponents;
 use super::rank::{Supersession, demote_partial_fixes, rank};
 use super::rules;
 use super::situation::{Advice, Situation};
 use super::subject::Subject;
 use super::unconfirmed::UnconfirmedMoves;
 use crate::plan::{ChangeId, ReviewedPlan, is_change};
-use crate::schema::{AddressMove, PlanCause};
+use crate::schema::PlanCause;
 use std::collections::BTreeMap;
 
 /// The advice for one plan. It keeps the results that several resources share.
@@ -16,8 +16,7 @@ pub struct PlanAdvice {
     pub causes: Vec<(PlanCause, Vec<Advice>)>,
     supersession: Supersession,
     unconfirmed: UnconfirmedMoves,
-    /// Built on first use.
-    components: Option<BTreeMap<ChangeId, Rename>>,
+    components: RenamedComponents,
     /// The advice for the roots of cascades, which all their dependents inherit.
     roots: BTreeMap<ChangeId, Vec<Advice>>,
 }
@@ -36,7 +35,7 @@ impl PlanAdvice {
             causes,
             supersession,
             unconfirmed: UnconfirmedMoves::default(),
-            components: None,
+            components: RenamedComponents::default(),
             roots: BTreeMap::new(),
         }
     }
@@ -52,17 +51,20 @@ impl PlanAdvice {
         let mut advice = rank(&subject, advice);
         self.supersession.apply(index, &mut advice);
         for each in &mut advice {
-            if let Situation::Renamed { is_unconfirmed, component, .. } = &mut each.situation {
-                *is_unconfirmed = self.unconfirmed.contains(plan, each.change);
-
-                let components = self.components.get_or_insert_with(|| renamed_components(plan));
-                let Some(&rename) = components.get(&each.change) else { continue };
-                let [from, to] = rename.map(|id| plan.changes()[id].address.clone());
-                each.resource.address.clone_from(&from);
-                *component = Some(AddressMove { from, to });
-            }
+            self.complete_rename(plan, each);
         }
         advice
+    }
+
+    /// Adds the parts of a rename that depend on the plan's other renames.
+    fn complete_rename(&mut self, plan: &ReviewedPlan, advice: &mut Advice) {
+        let Situation::Renamed { is_unconfirmed, component, .. } = &mut advice.situation else { return };
+        *is_unconfirmed = self.unconfirmed.contains(plan, advice.change);
+
+        *component = self.components.around(plan, advice.change);
+        if let Some(component) = component {
+            advice.resource.address.clone_from(&component.from);
+        }
     }
 
     /// The advice for a resource's own reasons, followed by that of its roots.
