@@ -2,6 +2,7 @@
 
 import type { AddressMove, Edit, FixedProperty } from "../generated/types.js";
 import type { Prose, Snippet } from "../model/fix.js";
+import type { PlainPlan } from "../model/report.js";
 import { PYTHON, type Syntax, shellWord, TYPESCRIPT, valueIn } from "../text/literals.js";
 import { shortAddress } from "../text/names.js";
 import { code, pathOf } from "../text/phrases.js";
@@ -28,6 +29,7 @@ const pathList = (properties: readonly FixedProperty[], syntax: Syntax): string 
 
 export const PULUMI: ToolAdvice = {
   replaceOptions: "`--replace`",
+  triggerOption: "replaceWith",
   triggerAdvice: "Undo the change to the value of `replacementTrigger`.",
   ignoreOption: (properties) => `ignoreChanges: ${pathList(properties, TYPESCRIPT)}`,
   translate,
@@ -71,11 +73,29 @@ export const languageAdvice = (type: string): ToolAdvice | undefined =>
 
 export const isDynamic = (type: string): boolean => /^pulumi-(?:nodejs|python):dynamic/.test(type);
 
-function unknownAdvice({ action }: AdviceTarget, names: string, { source, canTarget }: UnknownValue): Prose {
+/** After a crash, the stdout of `--diff` still ends with a summary. Unlike the default text, it has URNs. */
+export function gateAssumption({ format, diagnostics, resources }: PlainPlan): string | undefined {
+  const isPartlyText = format === "mixed" && diagnostics.some(({ code }) => code === "plan-text");
+  if (format !== "pulumi-text" && !isPartlyText) return undefined;
+  if (!resources.some(({ address }) => address.startsWith("urn:pulumi:"))) return undefined;
+
+  return "This assumes that Pulumi succeeded: `--diff` shows its errors only with `2>&1`.";
+}
+
+/** What `pulumi up` does once an unknown value is known. */
+function outcomeOfUp({ action }: AdviceTarget, { source, canTarget }: UnknownValue): string {
+  const compares = "`pulumi up` compares the real value";
+  if (action !== "replace") return `${compares}, and may skip this update if it is the same.`;
+
+  const mayKeep = `${compares}, and may keep the resource if it is the same.`;
+  const isSourceKept = source !== null && canTarget;
+  return isSourceKept ? mayKeep : `Unless its source is deleted first, ${mayKeep}`;
+}
+
+function unknownAdvice(target: AdviceTarget, names: string, value: UnknownValue): Prose {
+  const { source, canTarget } = value;
   const unknown = `The value of ${names} is unknown during the preview`;
-  const mayCascade = action === "replace" && (source === null || !canTarget);
-  const exception = mayCascade ? "Unless its source is deleted first, " : "";
-  const more = `${exception}\`pulumi up\` compares the real value, and ${action === "replace" ? "may keep the resource" : "may skip this update"} if it is the same.`;
+  const more = outcomeOfUp(target, value);
   if (source === null) return { reading: `${unknown}.`, text: "Check where the program gets it.", more };
   return {
     reading: `${unknown}, because it comes from ${code(shortAddress(source.address))}.`,

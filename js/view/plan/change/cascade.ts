@@ -6,6 +6,7 @@ import type { Lookup } from "../../../model/lookup.js";
 import type { Resource } from "../../../model/report.js";
 import { groupBy, type NonEmpty, sumBy } from "../../../text/collections.js";
 import { tableType } from "../../../text/names.js";
+import { TOOL_ADVICE } from "../../../tools/index.js";
 import { limitOf } from "../../limits.js";
 import { rich } from "../../rich-text.js";
 import type { AttributeView, CascadeEdge, CascadeNode, CascadeView, ResourceSet } from "../../types.js";
@@ -14,7 +15,7 @@ import { totalFolded } from "../../values/folded.js";
 import { collapse, MIN_COLLAPSED, resourceSet } from "../outline/collapse.js";
 import type { ChangeOptions } from "../outline/options.js";
 import type { ChangeGroup } from "../outline/outline.js";
-import { isOfPulumi, mayLoseData, nameList, objectNameOf, resourceHeading } from "../resource/labels.js";
+import { mayLoseData, nameList, objectNameOf, resourceHeading } from "../resource/labels.js";
 import { actionTotals } from "../summary/totals.js";
 import { dependentReader, hasOwnEdits, revisedIds } from "./dependents.js";
 
@@ -37,8 +38,8 @@ interface TreePosition {
 }
 
 /** The option that links a resource to another, in the word of its tool. */
-export function linkText(resource: Resource, kind: Link["kind"]): string {
-  if (kind === "trigger") return isOfPulumi(resource) ? "replaceWith" : "replace_triggered_by";
+export function linkText(kind: Link["kind"], { tool }: ChangeOptions): string {
+  if (kind === "trigger") return TOOL_ADVICE[tool?.id ?? ""]?.triggerOption ?? "";
   return kind === "provider" ? kind : "";
 }
 
@@ -59,7 +60,7 @@ export function cascadeView(
   const elsewhere = byPlace.get("elsewhere") ?? [];
 
   const diffOf = dependentReader(group.causes[0], group.lookup, options, revisedIds(group.roots));
-  const nodes = buildGraph({ ...group, dependents }, root, diffOf, qualified);
+  const nodes = buildGraph({ ...group, dependents }, root, diffOf, options);
 
   const verb = dependents.length > 0 ? "Also affects" : "Affects";
   const cascade = {
@@ -79,12 +80,13 @@ function buildGraph(
   group: ChangeGroup,
   root: ResourceSet,
   diffOf: (resource: Resource) => DiffView,
-  qualified: boolean,
+  options: ChangeOptions,
 ): CascadeNode[] {
+  const { qualified = false } = options;
   const { roots, dependents } = group;
   const successors = group.isEdit ? [] : group.created;
   const members = new Set([...roots, ...successors, ...dependents]);
-  const parents = new Map(dependents.map((each) => [each, parentsIn(group, members, each)]));
+  const parents = new Map(dependents.map((each) => [each, parentsIn(group, members, each, options)]));
   const external = new Set(
     [...parents.values()].flat().flatMap(({ resource }) => (members.has(resource) ? [] : resource)),
   );
@@ -144,11 +146,12 @@ function parentsIn(
   { roots, lookup }: ChangeGroup,
   members: ReadonlySet<Resource>,
   resource: Resource,
+  options: ChangeOptions,
 ): Parent[] {
   const parents = resource.parents.flatMap(({ from, property, kind }) =>
     throughReads(lookup(resource, from), lookup).map((parent) => ({
       resource: parent,
-      via: property ?? linkText(resource, kind),
+      via: property ?? linkText(kind, options),
       isDirect: parent === lookup(resource, from),
     })),
   );

@@ -143,7 +143,7 @@ function symbolOf(resource: Resource): string {
   return order === "create-first" ? "+/-" : "-/+";
 }
 
-export const isOfPulumi = ({ address }: Resource): boolean => tableName(address) !== undefined;
+const isOfPulumi = ({ address }: Resource): boolean => tableName(address) !== undefined;
 
 /** The order of a replacement, unless it is unknown or the tool's usual one. */
 export function unusualOrderOf(resource: Resource): string | undefined {
