@@ -32,8 +32,9 @@ export function ciSummary({ shown, gated: report }: Reports, factsAreRules: bool
   if (isStream(report)) return UNKNOWN_SUMMARY;
   if (("losses" in shown && shown.obstacle !== null) || matches("any") === undefined) return UNKNOWN_SUMMARY;
   if (isPlan(report) && !report.stacks.every(({ complete }) => complete)) return UNKNOWN_SUMMARY;
-  // An excerpt can fail a gate, which shows nothing about its other changes.
-  if (report.diagnostics.some(({ code }) => code === "excerpt")) return UNKNOWN_SUMMARY;
+  // An excerpt or a provider log can fail a gate, which shows nothing about its other changes.
+  if (report.diagnostics.some(({ code }) => code === "excerpt" || code === "plan-deletions"))
+    return UNKNOWN_SUMMARY;
 
   const totals = actionTotals(resourcesOf(report));
   const total = (action: string): number => sumBy(totals, ({ kind, count }) => (kind === action ? count : 0));

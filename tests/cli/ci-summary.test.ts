@@ -5,6 +5,7 @@ import { compare, review } from "whyreplace";
 import { compareDiff, comparePasted } from "#package/api/pasted.js";
 import { ciSummary, UNKNOWN_SUMMARY } from "#package/cli/ci-summary.js";
 import type { Report } from "#package/model/report.js";
+import { CREATE } from "../support/provider-log.js";
 import { terraformPlan } from "../support/run-cli.js";
 
 const summaryOf = (report: Report) => ciSummary({ shown: report, gated: report }, false);
@@ -37,6 +38,12 @@ test("a stream of manifests determines no count", () => {
   const stream = (...names: string[]) =>
     names.map((name) => `apiVersion: v1\nkind: Service\nmetadata: {name: ${name}}\n`).join("---\n");
   expect(summaryOf(comparePasted(stream("a", "b"), stream("a"), {}))).toEqual(UNKNOWN_SUMMARY);
+});
+
+test("the provider log of a preview determines no count", () => {
+  const preview = CREATE.split("\n").slice(0, 2).join("\n");
+  expect(summaryOf(review(preview))).toEqual(UNKNOWN_SUMMARY);
+  expect(summaryOf(review(CREATE)).counts).toMatchObject({ create: 1, delete: 0 });
 });
 
 test("an excerpt determines no count", () => {

@@ -452,10 +452,10 @@ fn a_change_that_the_provider_suppresses_is_not_an_update() {
         let plan = preview(&[step_of(r#type, "same", "r", &old, &new, &json!({}))]);
         let none = json!({"changes": "DIFF_NONE"});
         let log = call(r#type, &old["inputs"], &new["inputs"], &none).to_string();
-        for text in [plan, log] {
+        for (text, notes) in [(plan, vec![]), (log, vec!["plan-deletions"])] {
             let comparison = review(&text, Some(&json!({"*": {"p": "immutable"}})));
             assert_eq!(lines(&comparison), ["r: no-op => no-op"], "{type}");
-            assert_eq!(codes(&comparison), [""; 0], "{type}");
+            assert_eq!(codes(&comparison), notes, "{type}");
         }
     }
 }
@@ -795,10 +795,14 @@ fn provider_responses() {
         let answered = call(r#type, &one, new, &answer);
         let before = call(r#type, &one, new, &json!({"changes": "DIFF_UNKNOWN"}));
         let said = |codes: &[&'static str]| (vec![expected.to_owned()], codes.to_vec());
-        assert_eq!(lines_of(std::slice::from_ref(&answered)), said(&[]), "{about}");
-        assert_eq!(lines_of(&[request.clone(), answered.clone()]), said(&[]), "{about}");
-        assert_eq!(lines_of(&[answered.clone(), request]), said(&["plan-incomplete"]), "{about}");
-        assert_eq!(lines_of(&[before, answered]), said(&["plan-several"]), "{about}");
+        assert_eq!(lines_of(std::slice::from_ref(&answered)), said(&["plan-deletions"]), "{about}");
+        assert_eq!(lines_of(&[request.clone(), answered.clone()]), said(&["plan-deletions"]), "{about}");
+        assert_eq!(
+            lines_of(&[answered.clone(), request]),
+            said(&["plan-incomplete", "plan-deletions"]),
+            "{about}"
+        );
+        assert_eq!(lines_of(&[before, answered]), said(&["plan-deletions", "plan-several"]), "{about}");
     }
 }
 

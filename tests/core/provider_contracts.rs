@@ -248,7 +248,7 @@ fn a_logged_update_is_checked_against_the_state() {
     assert_eq!(changes, [("arn", ChangeKind::Update), ("url", ChangeKind::Delete)]);
     assert_eq!(update.disagreements.len(), 2);
     assert_eq!(codes(&log(json!({"arn": "a", "url": "v", "n": 2}), false)), [""; 0]);
-    assert_eq!(codes(&log(json!({"n": 2}), true)), [""; 0]);
+    assert_eq!(codes(&log(json!({"n": 2}), true)), ["plan-deletions"]);
 }
 
 #[test]

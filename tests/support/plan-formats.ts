@@ -66,10 +66,11 @@ export function planFormats(action: "update" | "delete") {
       },
       { sequence: 2, timestamp: 1, summaryEvent: { resourceChanges: { [action]: 1 } } },
     ),
+    // Only the log of an update shows all deletions.
     "Pulumi provider log": compact({
-      method: `/pulumirpc.ResourceProvider/${pick("Diff", "Delete")}`,
+      method: `/pulumirpc.ResourceProvider/${pick("Update", "Delete")}`,
       request: { urn, ...pick<object>({ olds: before, news: after }, { properties: before }) },
-      response: pick({ changes: "DIFF_SOME", diffs: ["size"] }, {}),
+      response: pick<object>({ properties: after }, {}),
     }),
     "Pulumi diff": previewText(
       `  pulumi:pulumi:Stack: (same)\n    ${symbol} ${token}: (${action})\n        [id=main]\n        [urn=${urn}]\n      ${pick("~ size: 1 => 2", "  size: 1")}`,

@@ -27,7 +27,9 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
         let message = "the provider log ends in the middle of a run, so changes may be missing";
         builder.report(Code::PlanIncomplete, message, None);
     }
-    if !resources.iter().flat_map(|resource| &resource.calls).any(|call| call.is_applied()) {
+
+    let is_update = resources.iter().flat_map(|resource| &resource.calls).any(|call| call.is_applied());
+    if !is_update && !resources.is_empty() {
         let message = "the provider log of a preview does not show deletions; `pulumi preview --json` does";
         builder.report(Code::PlanDeletions, message, None);
     }
