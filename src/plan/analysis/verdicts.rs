@@ -243,6 +243,7 @@ impl ReviewedPlan {
         if !change.tool.diffs_on_apply
             || self.happens(index) != Action::Replace
             || !change.other_reasons.is_empty()
+            || change.pulumi.is_deleted_with_source
         {
             return None;
         }

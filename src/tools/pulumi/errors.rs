@@ -35,8 +35,8 @@ pub fn protection_problem(protected: &NamedResources, span: Option<Span>) -> Opt
     (!protected.is_empty()).then(|| Problem::new(Code::PlanIncomplete, message, span).with_note(note))
 }
 
-/// For a run in which the engine refuses nothing. It may have `--ignore-protect`, and text also shows a lock for an option
-/// that is set too late, so `protect` is no safeguard.
+/// Stops counting `protect` as a safeguard, for a run that shows no refusal. That run may have had
+/// `--ignore-protect`. Text also prints a lock if the option is new, which is too late.
 pub fn distrust_protection(changes: &mut [ResourceChange]) {
     for change in changes {
         let is_destroyed = matches!(change.stated_action(), Some(Action::Delete | Action::Replace));
@@ -109,10 +109,9 @@ impl RunErrors {
         self.count == 0
     }
 
-    pub fn check_protection(&self, changes: &mut [ResourceChange]) {
-        if self.protected.is_empty() {
-            distrust_protection(changes);
-        }
+    /// Whether the engine stopped at a protected resource.
+    pub fn has_refusal(&self) -> bool {
+        !self.protected.is_empty()
     }
 
     pub fn report(&self, builder: &mut PlanBuilder) {

@@ -1,6 +1,6 @@
 //! Reads engine events, as JSON Lines or `{"events": [...]}` (upstream: `sdk/go/common/apitype/events.go`).
 
-use super::errors::{RunErrors, is_error};
+use super::errors::{RunErrors, distrust_protection, is_error};
 use super::preview::{PARTIAL_PREVIEW, counts_more, warns_of_partial_preview};
 use super::step::{PreviewStep, Spelling, Steps};
 use super::unchecked::UncheckedUpdates;
@@ -47,7 +47,9 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     builder.is_past =
         events().filter_map(|event| event.get("summaryEvent")).last().is_some_and(is_successful_update);
     steps.push_changes(builder);
-    errors.check_protection(&mut builder.changes);
+    if !errors.has_refusal() {
+        distrust_protection(&mut builder.changes);
+    }
 
     let mut unchecked = UncheckedUpdates::default();
     events().filter_map(|event| event.get("diagnosticEvent")).for_each(|each| unchecked.add_diagnostic(each));
@@ -63,6 +65,7 @@ pub fn read_steps(builder: &mut PlanBuilder, roots: &[Cursor]) {
         }
     }
     steps.push_changes(builder);
+    distrust_protection(&mut builder.changes);
 
     let message = "a list of steps has no summary, so it looks the same if the preview failed; \
         check the exit code of `sst diff`";

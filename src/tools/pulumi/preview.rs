@@ -1,6 +1,6 @@
 //! Reads the digest from `pulumi preview --json` (upstream: `pkg/display/json.go`).
 
-use super::errors::{RunErrors, is_error};
+use super::errors::{RunErrors, distrust_protection, is_error};
 use super::step::{PreviewStep, Spelling, Steps};
 use super::unchecked::UncheckedUpdates;
 use crate::syntax::cursor::{Cursor, documents};
@@ -55,7 +55,9 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     }
     errors.report(builder);
     steps.push_changes(builder);
-    errors.check_protection(&mut builder.changes);
+    if !errors.has_refusal() {
+        distrust_protection(&mut builder.changes);
+    }
     builder.problems.extend(unchecked.mark(&mut builder.changes));
     builder.stacks.values_mut().for_each(|stack| stack.omits_unchanged = true);
     builder.report_plan_count(roots.len());

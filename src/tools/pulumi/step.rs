@@ -168,6 +168,7 @@ impl PreviewStep {
         old == Some(true) && new == Some(false)
     }
 
+    /// The engine asks for no diff if it has already deleted the object, ahead of one that it depends on.
     fn replaces_without_diff(&self) -> bool {
         self.op == "replace" && self.reasons.is_empty() && self.reasons.diffs.is_empty()
     }
@@ -320,9 +321,11 @@ impl Steps {
             if is_reimported {
                 change.other_reasons = vec![IMPORT_REASON];
             }
-            change.pulumi.is_deleted_with_source = skips_diff
-                && order == Some(ReplaceOrder::DeleteFirst)
-                && !change.other_reasons.contains(&"trigger");
+
+            // A changed trigger leaves no diff either.
+            let has_own_reason = !skips_diff || change.other_reasons.contains(&"trigger");
+            change.pulumi.is_deleted_with_source =
+                order == Some(ReplaceOrder::DeleteFirst) && !has_own_reason;
             builder.changes.push(change);
         }
         assign_stacks(builder);
@@ -375,7 +378,8 @@ fn order(steps: &[PreviewStep]) -> Option<ReplaceOrder> {
     replace_order(steps.iter().filter(is_part).map(PreviewStep::role)).or_else(|| flagged_order(steps))
 }
 
-/// The half that runs first flags the old state before the `replace` step is printed. Only a failed update leaves both flags.
+/// The half that runs first flags the old state before the `replace` step is printed. Only a failed update
+/// leaves both flags.
 fn flagged_order(steps: &[PreviewStep]) -> Option<ReplaceOrder> {
     let old = steps.iter().find(|step| step.op == "replace")?.old.as_ref()?;
     match (old.deposed_id.is_some(), old.has(StateMark::PendingReplacement)) {

@@ -19,7 +19,7 @@ pub fn is_unchecked_warning(message: &str) -> bool {
 }
 
 /// The resources that the engine warned about.
-#[derive(Clone, Default)]
+#[derive(Default)]
 pub struct UncheckedUpdates {
     /// As Pulumi's table names them.
     names: BTreeSet<String>,

@@ -215,9 +215,9 @@ describe("of Pulumi", () => {
   test.each<[plan: string, ending: Ending]>([
     [planned(database, "replace", skipped), "deleted"],
     [planned(database, "replace", { skipFinalSnapshot: false, finalSnapshotIdentifier: "last" }), "copy"],
-    [planned(database, "delete", skipped, { protect: true }), "refused"],
-    // The preview plans it all the same.
-    [planned(database, "replace", skipped, { protect: true }), "refused"],
+    // The engine reports no refusal, as under `--ignore-protect`.
+    [planned(database, "delete", skipped, { protect: true }), "deleted"],
+    [planned(database, "replace", skipped, { protect: true }), "deleted"],
     [planned(database, "replace", skipped, { retainOnDelete: true }), "kept"],
     [planned("aws:s3/bucketV2:BucketV2", "delete", { forceDestroy: false }), "refused-not-empty"],
     [planned("azure-native:storage/v20230101:StorageAccount", "delete", {}), "deleted"],

@@ -2,7 +2,7 @@
 
 use super::grouping::StepGroup;
 use super::heading::TextStep;
-use super::links::{LinkedStep, add_unchecked, link};
+use super::links::{LinkedStep, link};
 use super::properties::{self, PrintedProperty, PropertyValue};
 use super::run::TextRun;
 use super::values::{are_printed_alike, members, object_sides, value_sides};
@@ -14,7 +14,6 @@ use crate::tools::pulumi::errors::NamedResources;
 use crate::tools::pulumi::profile::{IMPORT_REASON, PROFILE};
 use crate::tools::pulumi::stacks::STACK;
 use crate::tools::pulumi::step::{StepRole, replace_order};
-use crate::tools::pulumi::unchecked::UncheckedUpdates;
 use crate::tools::pulumi::urn;
 use indexmap::IndexMap;
 use json_diff::diagnostic::Span;
@@ -24,13 +23,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// Adds the changes of a run, and returns the position of the first damage in its properties.
-pub fn push_changes(
-    plan: &mut TextPlan,
-    run: &TextRun,
-    groups: &[StepGroup],
-    stack: usize,
-    unchecked: &mut UncheckedUpdates,
-) -> Option<Span> {
+pub fn push_changes(plan: &mut TextPlan, run: &TextRun, groups: &[StepGroup], stack: usize) -> Option<Span> {
     let mut parent_types = BTreeSet::from([STACK]);
     let qualified_types = run.blocks.iter().filter_map(|block| urn::fields(block.urn?));
     parent_types.extend(qualified_types.flat_map(|[_, _, types, _]| types.rsplit('$').skip(1)));
@@ -41,7 +34,8 @@ pub fn push_changes(
         stack,
         section: if run.is_refresh() { Section::Drift } else { Section::Planned },
         delete_event: if is_destroy { Event::Destroy } else { Event::Removed },
-        has_leftovers: are_lone_deletions_left_over(run, groups),
+        are_lone_deletions_left_over: are_lone_deletions_left_over(run, groups),
+        is_preview: run.is_preview(),
         parent_types,
         protected: &run.protected,
         addresses: IndexMap::new(),
@@ -52,17 +46,20 @@ pub fn push_changes(
     for group in groups {
         builder.push_resource(group);
     }
-    link(&mut builder.plan.changes, &builder.steps, run.has_start && run.totals.is_some());
-    add_unchecked(unchecked, &builder.plan.changes, &builder.steps, &run.blocks);
+    link(&mut builder.plan.changes, &builder.steps, run.is_whole());
     builder.push_outputs(&run.outputs);
     builder.first_damage
 }
 
-/// A replacement that deletes first also prints a lone `delete original`, for a dependent that the program no longer has.
+/// Whether a `delete original` without its replacement can only finish an earlier run. A replacement that
+/// deletes first prints one too, for a dependent that the program no longer has.
 fn are_lone_deletions_left_over(run: &TextRun, groups: &[StepGroup]) -> bool {
+    if !run.is_whole() || run.has_failed() {
+        return false;
+    }
+
     let mut replacements = groups.iter().map(stated).filter(|stated| stated.action == Action::Replace);
-    let is_whole = run.has_start && run.totals.is_some() && !run.has_failed();
-    is_whole && replacements.all(|stated| stated.order == Some(ReplaceOrder::CreateFirst))
+    replacements.all(|stated| stated.order == Some(ReplaceOrder::CreateFirst))
 }
 
 struct RunConverter<'p> {
@@ -70,8 +67,8 @@ struct RunConverter<'p> {
     stack: usize,
     section: Section,
     delete_event: Event,
-    /// Whether a `delete original` without its replacement finishes an earlier run.
-    has_leftovers: bool,
+    are_lone_deletions_left_over: bool,
+    is_preview: bool,
     parent_types: BTreeSet<&'p str>,
     /// The resources at which the run stopped, because they are protected.
     protected: &'p NamedResources,
@@ -99,8 +96,7 @@ impl RunConverter<'_> {
         }
 
         change.stated = Some(stated(group));
-        let is_left_over = self.has_leftovers && main.role() == StepRole::Old;
-        change.delete_event = Some(if is_left_over { Event::Deposed } else { self.delete_event });
+        change.delete_event = Some(if self.is_left_over(group) { Event::Deposed } else { self.delete_event });
         change.old_object = self.old_object(group);
         change.is_removal_requested = main.op == "discard";
         if group.0.iter().any(|step| step.op == "import-replacement") {
@@ -145,6 +141,13 @@ impl RunConverter<'_> {
                 }
             }
         };
+    }
+
+    /// A preview lists every leftover. A deletion that only its update has can start a replacement that fails.
+    fn is_left_over(&self, group: &StepGroup) -> bool {
+        let is_previewed = group.0.iter().any(|step| !step.is_applied && step.role() == StepRole::Old);
+        let is_unplanned = self.is_preview && !is_previewed;
+        self.are_lone_deletions_left_over && group.main().role() == StepRole::Old && !is_unplanned
     }
 
     fn is_refresh(&self, step: &TextStep) -> bool {
@@ -301,10 +304,11 @@ fn stated(group: &StepGroup) -> Stated {
             if group.is_counted_as("import") {
                 reasons.push("importing".to_owned());
             }
-            for (is_applied, reason) in [(false, "previewed-update"), (true, "applied-update")] {
-                if group.is_only_updated(is_applied) {
-                    reasons.push(reason.to_owned());
-                }
+            if group.is_previewed_as_update() {
+                reasons.push("previewed-update".to_owned());
+            }
+            if group.is_applied_as_update() {
+                reasons.push("applied-update".to_owned());
             }
             Stated { action: Action::Replace, reasons, order: replace_order(parts.map(|step| step.role())) }
         }

@@ -31,9 +31,18 @@ impl<'r, 't> StepGroup<'r, 't> {
         self.0.iter().copied().max_by_key(rank).unwrap_or(self.0[0])
     }
 
-    /// Whether one half of a `pulumi up`, the preview or the update, shows only an update in place.
-    pub fn is_only_updated(&self, is_applied: bool) -> bool {
-        let half = || self.0.iter().filter(|step| step.is_applied == is_applied);
+    /// Whether the preview of a `pulumi up` shows only an update in place.
+    pub fn is_previewed_as_update(&self) -> bool {
+        self.only_updates(|step| !step.is_applied)
+    }
+
+    /// Whether `pulumi up` updated in place, whatever its preview showed.
+    pub fn is_applied_as_update(&self) -> bool {
+        self.only_updates(|step| step.is_applied)
+    }
+
+    fn only_updates(&self, is_in_half: fn(&TextStep) -> bool) -> bool {
+        let half = || self.0.iter().filter(|step| is_in_half(step));
         half().any(|step| step.op == "update") && half().all(|step| step.action() != Some(Action::Replace))
     }
 

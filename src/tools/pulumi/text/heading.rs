@@ -185,9 +185,10 @@ impl<'t> TextStep<'t> {
         if let Some(references) = inner.strip_prefix("[provider: ") {
             self.changes_provider = true;
             self.providers = references.split_once(" => ");
+            self.provider = self.providers.map(|(_, new)| new);
+        } else if let Some(reference) = inner.strip_prefix("[provider=") {
+            self.provider = Some(reference);
         }
-        self.provider =
-            self.provider.or(inner.strip_prefix("[provider=")).or(self.providers.map(|(_, new)| new));
     }
 
     fn set_urn(&mut self, urn: &'t str) {

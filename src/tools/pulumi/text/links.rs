@@ -1,18 +1,14 @@
 //! Infers the dependencies that text omits: the provider of a resource, and the source of an unknown value.
 
 use super::grouping::StepGroup;
-use super::heading::TextStep;
 use super::properties::{PrintedProperty, PropertyValue};
 use super::values::members;
 use crate::model::{ATTRIBUTES, Dependency, ProviderChange, ResourceChange};
 use crate::schema::{Action, LinkKind};
 use crate::tools::common::text_plan::UNKNOWN;
-use crate::tools::pulumi::unchecked::UncheckedUpdates;
 use crate::tools::pulumi::urn;
 use crate::tools::pulumi::urn::PROVIDER_TYPE;
 use indexmap::IndexMap;
-use json_diff::sort::Gather;
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// Shorter IDs are likely to match by chance.
@@ -107,23 +103,6 @@ pub fn link(changes: &mut [ResourceChange], steps: &[LinkedStep], is_whole: bool
             let change = &mut changes[step.change];
             change.printed.shows_equal_inputs &=
                 !is_replaced(change) || change.is_provider() || !change.printed.valueless_changes.is_empty();
-        }
-    }
-}
-
-/// Adds the updates whose provider shows an unknown setting. `--diff` writes the engine's warning about them to stderr.
-pub fn add_unchecked(
-    unchecked: &mut UncheckedUpdates,
-    changes: &[ResourceChange],
-    steps: &[LinkedStep],
-    blocks: &[TextStep],
-) {
-    let with_unknowns = steps.iter().filter(|step| !step.unknowns.is_empty());
-    let addresses: BTreeSet<&str> = with_unknowns.map(|step| changes[step.change].address.as_str()).gather();
-
-    for block in blocks.iter().filter(|block| block.op == "update") {
-        if block.provider.and_then(urn::provider_in).is_some_and(|urn| addresses.contains(&*urn)) {
-            unchecked.add(Some((block.r#type, block.name)));
         }
     }
 }

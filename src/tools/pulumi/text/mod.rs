@@ -12,6 +12,7 @@ mod lists;
 mod properties;
 mod run;
 mod summary;
+mod unknown_settings;
 mod update;
 mod values;
 
@@ -98,7 +99,10 @@ pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
 
     for stream in streams {
         let mut stream_runs = runs(&stream.lines);
-        stream_runs.iter_mut().for_each(update::mark_unfinished);
+        for run in &mut stream_runs {
+            update::mark_unfinished(run);
+            unknown_settings::add_unchecked(plan, run);
+        }
 
         let mut remaining = stream_runs.iter().peekable();
         while let Some(run) = remaining.next() {
@@ -149,18 +153,15 @@ fn read_run<'t>(
         update::merge(&mut groups, group_steps(applied));
     }
     let first_change = plan.changes.len();
-    let mut unchecked = run.unchecked.clone();
-    let mut damage = changes::push_changes(plan, run, &groups, stack, &mut unchecked);
-    for updates in [&unchecked].into_iter().chain(applied.map(|applied| &applied.unchecked)) {
-        let warning = updates.mark(&mut plan.changes[first_change..]);
-        plan.problems.extend(warning);
-    }
-
-    if halves.iter().all(|half| half.protected.is_empty()) {
+    let mut damage = changes::push_changes(plan, run, &groups, stack);
+    let has_refusal = halves.iter().any(|half| !half.protected.is_empty());
+    if !has_refusal {
         distrust_protection(&mut plan.changes[first_change..]);
     }
 
     for (half, failure) in halves.into_iter().zip([Code::PlanIncomplete, Code::ApplyFailed]) {
+        let unchecked = half.unchecked.mark(&mut plan.changes[first_change..]);
+        plan.problems.extend(unchecked);
         if half.partial_warning.is_some() {
             plan.report(Code::PreviewPartial, PARTIAL_PREVIEW, half.partial_warning);
         }

@@ -280,7 +280,7 @@ impl<'t> PropertyParser<'_, 't> {
         }
         self.depth -= 1;
 
-        // In a list, the brace is indented like the contents, and a bracket closes the list.
+        // In a list, the brace is indented like the contents, so it is already consumed. A `]` is the list's.
         self.next_if(|next| is_closing(next.content) && next.content.starts_with('}'));
         files
     }

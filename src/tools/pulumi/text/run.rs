@@ -72,6 +72,11 @@ impl TextRun<'_> {
         self.first_error.is_some() || self.totals.as_ref().is_some_and(|totals| totals.errored > 0)
     }
 
+    /// Whether the text has both the start and the end of the run.
+    pub fn is_whole(&self) -> bool {
+        self.has_start && self.totals.is_some()
+    }
+
     fn has_steps(&self) -> bool {
         !self.blocks.is_empty() || !self.rows.is_empty()
     }
@@ -262,8 +267,14 @@ impl<'t> RunScanner<'t> {
             return true;
         }
 
-        let row = self.row_without_marker(line, span).or_else(|| self.row(line));
-        let Some(row) = row.or_else(|| self.unchanged_progress_row(line)) else { return false };
+        let Some(row) = self.row_without_marker(line, span).or_else(|| self.row(line)) else {
+            return self.read_unmarked_progress(line, span);
+        };
+        self.push_row(row, span);
+        true
+    }
+
+    fn push_row(&mut self, row: TextStep<'t>, span: Span) {
         if self.run.totals.is_some() {
             self.finish_run();
         }
@@ -274,7 +285,6 @@ impl<'t> RunScanner<'t> {
         self.section = if row.is_table_row { RunSection::Table } else { RunSection::Other };
         self.row_keys.extend(row.keys());
         self.run.rows.push(row);
-        true
     }
 
     /// Whatever removed the symbol may have removed more, so the run is incomplete.
@@ -305,19 +315,25 @@ impl<'t> RunScanner<'t> {
         self.section == RunSection::Other && !self.run.command.is_empty() && self.run.totals.is_none()
     }
 
-    /// Most progress lines without a symbol are messages. They matter only for the stack's name and for `protect`.
-    fn unchanged_progress_row(&mut self, line: MarkedLine<'t>) -> Option<TextStep<'t>> {
-        if !line.marker.is_empty() || !self.is_in_progress() {
-            return None;
+    /// Most progress lines without a symbol are messages. They matter only for the stack's name and for
+    /// `~protect`. Returns whether the line is a step.
+    fn read_unmarked_progress(&mut self, line: MarkedLine<'t>, span: Span) -> bool {
+        if !line.marker.is_empty() || !self.is_in_progress() || diagnostics_heading(line).is_some() {
+            return false;
+        }
+        let Some(row) = TextStep::from_row(line, RowLayout::Progress) else { return false };
+
+        // The stack's row also repeats whatever the program prints.
+        if row.r#type == STACK {
+            self.run.stack_resource = row.name.split(' ').next();
+            return false;
         }
 
-        let row = TextStep::from_row(line, RowLayout::Progress)?;
-        // `pulumi:pulumi:Stack (shop-dev):` heads diagnostics.
-        if row.r#type == STACK && diagnostics_heading(line).is_none() {
-            self.run.stack_resource = row.name.split(' ').next();
-        }
         let changes_protection = row.keys().any(|key| key == "protect");
-        changes_protection.then_some(row)
+        if changes_protection {
+            self.push_row(row, span);
+        }
+        changes_protection
     }
 
     fn push_block(&mut self, block: TextStep<'t>) {
