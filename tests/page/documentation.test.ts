@@ -5,7 +5,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { describe, expect, inject, test } from "vitest";
-import { catalogue, compare, init, type Options } from "whyreplace";
+import { catalogue, compare, init, type Options, toTypeScript } from "whyreplace";
 import { pageFolder } from "../../scripts/build/built.mjs";
 import { htmlOf, PAGES } from "../../scripts/build/documentation.mjs";
 import { toolPath } from "../../scripts/process.mjs";
@@ -88,7 +88,7 @@ const REACT = `declare module "react" {
   type DetailedHTMLProps<Attributes, Element> = Attributes & { ref?: { current: Element | null } };
 }`;
 
-const NODE = `declare const process: { exitCode?: number };
+const NODE = `declare const process: { exitCode?: number; env: Record<string, string | undefined> };
 declare module "node:fs/promises" {
   export function readFile(path: string): Promise<Uint8Array>;
   export function writeFile(path: string, text: string): Promise<void>;
@@ -101,12 +101,20 @@ const PULUMI = `declare module "@pulumi/pulumi/automation/index.js" {
   class LocalWorkspace { static selectStack(args: { stackName: string; workDir: string }): Promise<Stack> }
 }`;
 
+/** By fence. A `typescript` sample is for Pulumi's standard project, which is CommonJS. */
+const EXTENSIONS: Record<string, string> = { js: "mjs", ts: "mts", typescript: "cts" };
+
 test("code samples compile in strict mode", () => {
   const { folder } = packed();
   for (const file of ["README.md", ...Object.keys(PAGES).map((page) => `docs/${page}`)]) {
-    for (const { index, 1: language, 2: code = "" } of read(file).matchAll(/^```([jt]s)\n([\s\S]*?)^```/gm))
-      writeFileSync(join(folder, `${basename(file)}-${index}.m${language}`), code);
+    for (const { index, 1: language = "", 2: code = "" } of read(file).matchAll(
+      /^```(\w+)\n([\s\S]*?)^```/gm,
+    )) {
+      const extension = EXTENSIONS[language];
+      if (extension) writeFileSync(join(folder, `${basename(file)}-${index}.${extension}`), code);
+    }
   }
+  writeFileSync(join(folder, "normalize.ts"), toTypeScript({ "*": { name: "immutable" } }));
   writeFileSync(join(folder, "react.d.ts"), REACT);
   writeFileSync(join(folder, "pulumi.d.ts"), PULUMI);
   writeFileSync(join(folder, "node.d.ts"), NODE);

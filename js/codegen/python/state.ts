@@ -52,6 +52,8 @@ def names_in(given: Any, live: Any{{namesByRule:, rule: dict[str, Any]}}) -> Any
         return not is_null(live)  @oneOrMany
     {{writeOnly:el}}if rule.get("ignore_key_case"):  @ignoreKeyCase
         return not is_null(live)  @ignoreKeyCase
+    if is_asset(given):
+        return not is_null(live)
 
     def inner(key: Any) -> Any:
         return names_in(given[key], member(live, key){{namesByRule:, child(rule, key)}})
@@ -63,6 +65,10 @@ def names_in(given: Any, live: Any{{namesByRule:, rule: dict[str, Any]}}) -> Any
     if isinstance(given, dict) and (isinstance(live, dict) or is_null(live)):
         return object_of(given, inner)
     return not is_null(live) or live is given`,
+  `
+def is_asset(value: Any) -> bool:
+    """Check for the key that marks an asset or archive. Pulumi rejects it in any other object."""
+    return isinstance(value, dict) and "4dabf18193072939515e22adb298388d" in value`,
   `
 def filled(live: Any, given: Any, names: Any{{writeOnly:, rule: dict[str, Any]}}) -> Any:
     """Add the inputs that the service did not return. A missing list element stays missing."""

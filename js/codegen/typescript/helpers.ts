@@ -42,7 +42,9 @@ function grows(old: unknown, now: unknown): boolean {
   `
 /** Check for Pulumi's placeholder during a preview. */
 function isUnknown(value: unknown): boolean {
-  return typeof value === "string" && value.includes("04da6b54-80e4-46f7-96ec-b56ff0331ba9");
+  // In two parts, or this code would count as unknown once Pulumi has serialized it in __provider.
+  const placeholder = ["04da6b54-80e4-46f7", "96ec-b56ff0331ba9"].join("-");
+  return typeof value === "string" && value.includes(placeholder);
 }`,
   `
 function member<Value = unknown>(value: unknown, key: Key): Value | undefined {

@@ -34,7 +34,7 @@ test("the manual's provider creates, updates, refreshes and deletes", async () =
   const generated = toTypeScript({ "*": { name: "immutable", size: "integer" } });
   const modules = await loadTypeScript<{ provider: Provider }>([
     generated,
-    EXAMPLE.replace("./normalize.js", "./n0.js"),
+    EXAMPLE.replace("./normalize", "./n0.js"),
   ]);
   const { provider } = modules[1] as { provider: Provider };
   vi.stubGlobal("fetch", topicService());
@@ -55,4 +55,13 @@ test("the manual's provider creates, updates, refreshes and deletes", async () =
 
   await provider.delete(id);
   expect(await provider.read(id, props)).toEqual({});
+});
+
+test("under the rule mutable, the provider's own code differs only after an edit", async () => {
+  const code = toTypeScript({ "*": { __provider: "mutable" } });
+  const [{ diff }] = (await loadTypeScript([code])) as [Provider];
+
+  const olds = { __provider: code };
+  expect(await diff("id", olds, olds)).toMatchObject({ changes: false });
+  expect(await diff("id", olds, { __provider: `${code};` })).toMatchObject({ changes: true, replaces: [] });
 });

@@ -31,7 +31,27 @@ const users = (...passwords: string[]) => ({
 const listed = (...names: string[]) => ({ users: names.map((name) => ({ name, uid: name })) });
 const SITE = { host: "db", port: 1, tls: true };
 
+const SIGNATURE = "4dabf18193072939515e22adb298388d";
+const asset = (hash: string) => ({ [SIGNATURE]: "c44067f5952c0a294b673a41bacd8c17", hash });
+const ARCHIVE = { [SIGNATURE]: "0def7320c3a5731c473e5ecbe6d01bc7", hash: "c", assets: { a: asset("a") } };
+const FILES = { body: asset("a"), layers: [ARCHIVE] };
+
 const CASES: Case[] = [
+  {
+    name: "an asset or archive is one value, at any depth",
+    olds: reread(applied(FILES, {}), {}),
+    news: FILES,
+    action: "same",
+    state: { ...FILES, _inputKeys: { body: false, layers: [false] } },
+  },
+  {
+    name: "an edited asset updates, also if it is write-only",
+    rules: { body: "write-only" },
+    olds: applied({ body: asset("a") }, { body: "a" }),
+    news: { body: asset("b") },
+    action: "update",
+    state: { body: asset("a"), _inputKeys: { body: false } },
+  },
   {
     name: "inputs fill missing and null keys, and only their names are recorded",
     olds: applied({ a: 1, b: 2, auth: { pin: "81" } }, { id: 7, a: 1, b: null }),
