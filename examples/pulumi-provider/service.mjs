@@ -2,8 +2,8 @@
 
 import { createServer } from "node:http";
 
-/** Starts the mock API on localhost. It logs every write request. */
-export async function startService() {
+/** Starts the mock API on localhost, by default on a free port. It logs every write request. */
+export async function startService(port = 0) {
   const topics = new Map();
   const server = createServer(async (request, response) => {
     const [, , name] = request.url.split("/");
@@ -12,7 +12,7 @@ export async function startService() {
     const [status, body] = METHODS[request.method](topics, name, text && JSON.parse(text));
     response.writeHead(status).end(JSON.stringify(body));
   });
-  await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
+  await new Promise((resolve) => server.listen(port, "127.0.0.1", resolve));
   return { url: `http://127.0.0.1:${server.address().port}`, stop: () => server.close() };
 }
 

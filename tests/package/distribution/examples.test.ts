@@ -3,12 +3,15 @@
 
 import { spawnSync } from "node:child_process";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { packed } from "../../support/packed.js";
 
 const examples = join(packed().folder, "examples");
-cpSync(join(import.meta.dirname, "..", "..", "..", "examples"), examples, { recursive: true });
+cpSync(join(import.meta.dirname, "..", "..", "..", "examples"), examples, {
+  recursive: true,
+  filter: (path) => basename(path) !== "node_modules",
+});
 
 /** A command after `$`, and its output. */
 const COMMAND = /^```\n\$ (.+)\n([\s\S]*?)^```$/gm;
