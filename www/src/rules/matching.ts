@@ -30,7 +30,7 @@ export function matchingSelect(rules: RuleEditor, path: string, keys: readonly s
   if (choices.size === 1) return "matched by position";
 
   return html`<label class="matching">matched by
-    <select aria-label="Match the elements of ${path} by" ?disabled=${!rules.canEdit}
+    <select aria-label="Match the elements of ${path} by" ?disabled=${rules.isReadOnly} aria-disabled=${!rules.canEdit}
       @change=${(event: Event) => rules.edit(matchingEdit(rules, path, inputValue(event)))}>
       ${[...choices].map(([value, name]) => html`<option value=${value} .selected=${live(value === current)}>${name}</option>`)}
     </select>
