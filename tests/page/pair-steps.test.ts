@@ -103,6 +103,34 @@ test("sides that keep their labels are compared, and corrected inside them", asy
   expect(await shown.text("new")).toBe("news: { ttl: 300 }");
 });
 
+test("a fix can be undone after an answer, which stays", async () => {
+  const now = '{"size": 20, "port": 80}';
+  await shown.compare('{"size": 10, "port": "80"}', now, '{"*": {"port": "immutable"}}');
+  await shown.after(() => button("Try the workaround").click());
+  await shown.after(() => shown.classify("size", "mutable"));
+  const notice = shown.page.getByText("New was edited");
+  expect(await notice.count()).toBe(1);
+
+  await shown.after(() => button("Undo the fix").click());
+  expect([await shown.text("new"), await notice.count()]).toEqual([now, 0]);
+  expect(JSON.parse(await shown.rules())).toEqual({ "*": { port: "immutable", size: "mutable" } });
+
+  await shown.after(() => shown.page.locator("#undo").click());
+  expect(await notice.count()).toBe(1);
+  await shown.after(() => shown.fill("old", '{"size": 11, "port": "80"}'));
+  expect(await notice.or(button("Undo the fix")).count()).toBe(0);
+});
+
+test("a null or empty value that only Old has gets its diagnosis, and the question", async () => {
+  await shown.compare('{"name": "a", "id": 7, "note": null, "zones": []}', '{"name": "a"}', "{}", null);
+  expect(await shown.page.locator(".only-in-old summary").allInnerTexts()).toEqual([
+    "Only in Old",
+    "Null or missing",
+    "Empty values differ",
+  ]);
+  expect(await button("I removed them").count()).toBe(1);
+});
+
 test("a value in one-line JSON is marked as strongly as an indented one", async () => {
   const styleOfMark = async (indent: number, selector: string) => {
     await shown.compare(
