@@ -56,7 +56,12 @@ test("no accessibility violations in any state", async () => {
   await check("a group");
   await shown.open("policy.max");
   await check("an open row");
-  await shown.after(() => page.getByRole("button", { name: /^Normalize .* with json/ }).click());
+  await shown.after(() =>
+    shown
+      .row("policy.max")
+      .getByRole("button", { name: /^Normalize/ })
+      .click(),
+  );
   await check("a document in a text");
   await page.locator(".menu summary").first().click();
   await check("the examples open");

@@ -16,8 +16,8 @@ describe("a list in another order", () => {
       return element?.closest("tbody")?.getAttribute("data-path");
     });
   /** Presses Tab until something of this name has the focus. */
-  const tabTo = async (name: string) => {
-    const button = shown.page.getByRole("button", { name, exact: true });
+  const tabTo = async (name: RegExp) => {
+    const button = shown.page.getByRole("button", { name });
     await button.waitFor();
     for (let step = 0; step < 20; step++) {
       if (await button.evaluate((each) => each.matches(":focus"))) return;
@@ -40,7 +40,7 @@ describe("a list in another order", () => {
     await shown.page.keyboard.press("j");
     expect(await focused()).toBe("env");
     await shown.page.keyboard.press("o");
-    await tabTo("Normalize env with keyed(name)");
+    await tabTo(/^Normalize ?: env$/);
     const accepted = await shown.after(() => shown.page.keyboard.press("Enter"));
     expect([accepted.verdict.action, accepted.plain.action]).toEqual(["update", "replace"]);
     expect(await shown.actions()).toEqual(["replace", "update"]);

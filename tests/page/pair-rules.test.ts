@@ -95,8 +95,18 @@ describe("choices in a row", () => {
     const told = await shown.after(() => shown.example("case"));
     expect(told.verdict.action).toBe("replace");
     for (const path of ["delivery_policy", "max_attempts"]) await shown.open(path);
-    await shown.after(() => shown.row("delivery_policy").locator(".suggestion button").click());
-    const accepted = await shown.after(() => shown.row("max_attempts").locator(".suggestion button").click());
+    await shown.after(() =>
+      shown
+        .row("delivery_policy")
+        .getByRole("button", { name: /^Normalize/ })
+        .click(),
+    );
+    const accepted = await shown.after(() =>
+      shown
+        .row("max_attempts")
+        .getByRole("button", { name: /^Normalize/ })
+        .click(),
+    );
     expect(accepted.verdict.action).toBe("no-op");
     expect(await shown.comparison("delivery_policy").inputValue()).toBe("case-insensitive");
     expect(await shown.page.locator(".suggestion").count()).toBe(0);

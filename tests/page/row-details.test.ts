@@ -54,6 +54,24 @@ describe("an expanded row shows the compared values", () => {
   });
 });
 
+test.each([
+  ["an object against its ID", "vpc-1", { id: "vpc-1" }],
+  ["another letter case", "FAST", "fast"],
+  ["another order", ["x", "y"], ["y", "x"]],
+])("an expanded row has one condition and one Normalize: %s", async (_name, old, now) => {
+  await compare({ a: old }, { a: now });
+  await look("a");
+
+  const text = await shown.row("a").innerText();
+  expect(text.match(/only if|Safe when|Unsafe when/g)).toEqual(["only if", "Unsafe when"]);
+  expect(
+    await shown
+      .row("a")
+      .getByRole("button", { name: /^Normalize/ })
+      .count(),
+  ).toBe(1);
+});
+
 describe("a row expands", () => {
   test("and collapses with the same key", async () => {
     await compare({ a: "1" }, { a: 1 });

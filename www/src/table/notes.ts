@@ -1,5 +1,6 @@
 // The sentence below a row's values: the evidence for its label, or the condition that only the user can confirm.
 
+import type { InnerRule } from "whyreplace";
 import { withWildcards } from "#package/text/path-syntax.js";
 import { isInner, type Row } from "../report/types.js";
 
@@ -35,20 +36,34 @@ function noteOf(row: Row): Note | undefined {
   if (evidence)
     return { text: evidence.reason, isCondition: isUndecided && isInner(row) && cause === "type" };
 
-  const condition = isUndecided ? conditionOf(row) : undefined;
-  return condition ? { text: `Equivalent only if ${condition}.`, isCondition: true } : undefined;
+  const rules = isUndecided ? ownRules(row) : [];
+  return rules.length > 0 ? { text: conditionText(rules), isCondition: true } : undefined;
 }
 
-/** The rule for a whole list or string says nothing about one value inside it. */
-function conditionOf(row: Row): string | undefined {
+/** The suggested rules for a row. The rule for a whole list or string says nothing about one value inside it. */
+function ownRules(row: Row): InnerRule[] {
   const { suggestion } = row;
-  if (suggestion === null) return undefined;
+  if (suggestion === null) return [];
 
-  const isForRow = ({ path }: { path: string }) => withWildcards(path) === withWildcards(row.path);
-  const rules = isInner(row) ? suggestion.inside.filter(isForRow) : [suggestion];
-  if (rules.length === 0) return undefined;
+  const isForRow = ({ path }: InnerRule) => withWildcards(path) === withWildcards(row.path);
+  return isInner(row) ? suggestion.inside.filter(isForRow) : [suggestion];
+}
 
-  // The elements of a list share one rule, and each can add a condition to it.
-  const conditions = new Set(rules.flatMap(({ sameIf }) => sameIf ?? []));
-  return [...conditions].join(", and ") || "the type does not matter here";
+/** The elements of a list share one rule, and each can add a condition to it. */
+const conditionsOf = (rules: readonly InnerRule[]): string[] => [
+  ...new Set(rules.flatMap(({ sameIf }) => sameIf ?? [])),
+];
+
+const conditionText = (rules: readonly InnerRule[]): string =>
+  `Equivalent only if ${conditionsOf(rules).join(", and ") || "the type does not matter here"}.`;
+
+/** The conditions of the suggested rules that a row's note already states. */
+export const statedConditions = (row: Row, note: Note | undefined): string[] =>
+  note?.isCondition ? conditionsOf(ownRules(row)) : [];
+
+/** The message of an open row, without the sentences that its note and its suggested rules have. */
+export function remainingMessage({ message, suggestion }: Row, note: Note | undefined): string {
+  const rest = note ? message.replace(` ${note.text}`, "") : message;
+  const rules = suggestion ? [suggestion, ...suggestion.inside] : [];
+  return conditionsOf(rules).length > 0 ? rest.replace(` ${conditionText(rules)}`, "") : rest;
 }
