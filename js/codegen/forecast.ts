@@ -25,6 +25,11 @@ export interface Forecast {
   unanswered: PredictedDiff;
   /** With `outputs(New, Old)` as the state. */
   afterOutputs: PredictedDiff;
+  /**
+   * The part of `afterOutputs` that deserves a warning: it would replace, or something suggests that the
+   * service rewrote the value. The rest is likelier an edit between two versions of the inputs.
+   */
+  recurring: PredictedDiff;
   /** The properties whose values the documents hide, so that neither result covers them. */
   masked: string[];
   /** Whether New has inputs that Old lacks, which `outputs()` copies into the state. */
@@ -71,6 +76,11 @@ export function forecastOf(rules: RuleSet | string | Uint8Array, comparison: Com
   const after = judge(mergeRules(JSON.stringify({ "*": rulesAfterOutputs(root) }), [{ "*": excused }]));
 
   const unruled = judge({}, "inputs").changes.filter(isOneSidedKey);
+  const hasOutputs = unruled.some(({ kind }) => kind === "delete");
+  const isOldResponse = options.oldIs === "state" || hasOutputs;
+  const remaining = after.changes.filter((finding) => !isMadeUpFor(finding));
+  const recurring = remaining.filter((each) => isOldResponse || each.forcesReplace || mayBeEquivalent(each));
+
   const { wrapper, keys } = topLevelKeysOf(comparison);
   const hasKeyword = (keyword: string) => material.rules.some(({ words }) => words.includes(keyword));
   return {
@@ -79,15 +89,13 @@ export function forecastOf(rules: RuleSet | string | Uint8Array, comparison: Com
       existing.changes.filter(({ path }) => existing.open.has(path)),
       wrapper,
     ),
-    afterOutputs: predictedDiff(
-      after.changes.filter((finding) => !isMadeUpFor(finding)),
-      wrapper,
-    ),
+    afterOutputs: predictedDiff(remaining, wrapper),
+    recurring: predictedDiff(recurring, wrapper),
     masked: propertiesOf(existing.masked, wrapper),
     hasUnreturned: unruled.some(({ kind }) => kind !== "delete"),
     sharesKeys: keys.some(({ isInOld, isInNew }) => isInOld && isInNew),
     hasWriteOnly: hasKeyword("write-only"),
-    hasOutputs: unruled.some(({ kind }) => kind === "delete"),
+    hasOutputs,
     createsFirst: hasKeyword("immutable") && !hasKeyword("unique") && !material.options.deleteBeforeReplace,
     hasConvertedKeys: material.hasConvertedKeys,
     inferredType: comparison.conclusion.inferred?.type ?? undefined,
@@ -114,6 +122,9 @@ function isOneSidedKey({ kind, steps, old }: Finding): boolean {
   const isMissing = kind === "add" || kind === "delete" || old?.type === "null";
   return isMissing && typeof steps.at(-1) === "string";
 }
+
+const mayBeEquivalent = (finding: Finding): boolean =>
+  finding.class === "real" && finding.reallyChanges !== "yes";
 
 const excusingRules = (findings: readonly Finding[]): PathRules =>
   Object.fromEntries(findings.map(({ path }) => [withWildcards(path), ["computed", "write-only"]]));

@@ -115,3 +115,18 @@ test("only the costs that apply are stated", () => {
     all: costs({ old: { id: 1, a: "x" }, now: { a: "y", pin: "1" }, rules: { pin: "write-only" } }),
   }).toMatchSnapshot();
 });
+
+test.each<[string, Pasted, string[]]>([
+  ["an edit", { old: { size: 10 }, now: { size: 20 } }, []],
+  ["an edit beside a new key", { old: { size: 10 }, now: { size: 20, pin: 1 } }, []],
+  ["an edit of a list", { old: { zones: ["a"] }, now: { zones: ["a", "b"] } }, []],
+  ["an edit beside another case", { old: { size: 10, mode: "A" }, now: { size: 20, mode: "a" } }, ["mode"]],
+  ["another order", { old: { zones: ["a", "b"] }, now: { zones: ["b", "a"] } }, ["zones"]],
+  ["declared state", { old: { size: 10 }, now: { size: 20 }, options: { oldIs: "state" } }, ["size"]],
+  ["a key only in Old", { old: { id: 1, size: 10 }, now: { size: 20 } }, ["size"]],
+  ["a replacement", { old: { size: 10 }, now: { size: 20 }, rules: { size: "immutable" } }, ["size"]],
+])("a change on every preview is a warning only with evidence: %s", (_, pasted, warned) => {
+  const { afterOutputs, recurring } = caseOf(pasted).forecast;
+  expect(afterOutputs.changed).not.toEqual([]);
+  expect(recurring.changed).toEqual(warned);
+});

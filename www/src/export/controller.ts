@@ -57,6 +57,15 @@ export class ExportController {
     return [...(generatesCode ? (["typescript", "python"] as const) : []), "markdown", "rules", "report"];
   }
 
+  /** The paths of the rows in which "Normalize" makes the values equal. */
+  get normalizablePaths(): string[] {
+    const { host, analysis } = this.context;
+    if (host.readonly || analysis.detail === null) return [];
+
+    const suggested = analysis.detail.rows.items.filter((row) => row.class === "real" && row.suggestion);
+    return suggested.filter(({ reallyChanges }) => reallyChanges !== "yes").map(({ path }) => path);
+  }
+
   /** Opens the dialog, or changes its format. */
   async show(kind: ExportKind, withSuggestions = this.kinds.includes("typescript")): Promise<void> {
     const { host, analysis, navigation } = this.context;
