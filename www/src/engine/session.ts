@@ -3,17 +3,20 @@
 import type { Comparison, Diagnostic } from "whyreplace";
 import { mergeRules, toMarkdown, toPython, toRules, toTypeScript } from "whyreplace";
 import { type Forecast, forecastOf } from "#package/codegen/forecast.js";
+import { PYTHON } from "#package/codegen/python/index.js";
+import { TYPESCRIPT } from "#package/codegen/typescript/index.js";
 import { differencesIn, supportedSuggestions } from "#package/model/differences.js";
 import { objectDiagnostics } from "#package/model/manifests.js";
 import type { Report } from "#package/model/report.js";
 import { isPlan, isWholePlan, resourcesOf } from "#package/model/resources.js";
 import { shownDiagnostics } from "#package/view/plan/summary/fragment.js";
-import { prettyJson } from "../report/export.js";
+import { exportedText, prettyJson } from "../report/export.js";
 import { Presenter } from "../report/presenter.js";
-import type { ResourceDetail, Result, Selection } from "../report/types.js";
+import type { ExportedText, ResourceDetail, Result, Selection } from "../report/types.js";
 import { NO_RULES, pairOptions, planOptions, type Settings } from "./inputs.js";
 import { questionKeys } from "./question.js";
 import { editRules } from "./rule-edits.js";
+import { sourceParts } from "./source-parts.js";
 
 export type ExportKind = "typescript" | "python" | "rules" | "markdown" | "report";
 
@@ -81,13 +84,17 @@ export class Session {
     for (const report of [this.report, this.#redacted, this.#withoutRules]) report?.dispose();
   }
 
-  export(kind: ExportKind, withSuggestions: boolean): string {
+  export(kind: ExportKind, withSuggestions: boolean): ExportedText {
     const report = this.#redacted;
-    if (kind === "markdown") return toMarkdown(report);
-    if (kind === "report") return prettyJson(report);
+    if (kind === "markdown") return exportedText(toMarkdown(report));
+    if (kind === "report") return exportedText(prettyJson(report));
+
     const rules = this.#exportedRules(withSuggestions);
-    if (kind === "rules" || isWholePlan(report)) return rules;
-    return (kind === "python" ? toPython : toTypeScript)(rules, isPlan(report) ? undefined : report);
+    if (kind === "rules" || isWholePlan(report)) return exportedText(rules);
+
+    const [generate, language] = kind === "python" ? [toPython, PYTHON] : [toTypeScript, TYPESCRIPT];
+    const code = exportedText(generate(rules, isPlan(report) ? undefined : report));
+    return { ...code, parts: sourceParts(language, code.text) };
   }
 
   /** Predicts the results of the exported code for two documents. */

@@ -8,7 +8,7 @@ import { isPlan } from "#package/model/resources.js";
 import { earlyTotals } from "#package/view/plan/summary/summary.js";
 import { documentQueries } from "../report/document.js";
 import { DisplayError } from "../report/errors.js";
-import { exportedText, textBlob } from "../report/export.js";
+import { textBlob } from "../report/export.js";
 import type { ResourceDetail, Result, Selection } from "../report/types.js";
 import {
   analyze,
@@ -97,7 +97,7 @@ const METHODS = {
   },
   ...documentQueries(() => current().presenter.document),
   export: (kind: ExportKind, withSuggestions = false, otherNew?: string) =>
-    withNew(otherNew, (session) => exportedText(session.export(kind, withSuggestions))),
+    withNew(otherNew, (session) => session.export(kind, withSuggestions)),
   forecast: (withSuggestions: boolean, otherNew?: string) =>
     withNew(otherNew, (session) => session.forecast(withSuggestions)),
   correctedNew(): Blob {
