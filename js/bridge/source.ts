@@ -167,3 +167,14 @@ export const topLevelKeysOf = (comparison: Comparison): PairKeys =>
 /** For the live page only. A saved report has none. */
 export const unchangedValuesOf = (plan: PlainPlan, { id }: Resource): AttributeValue[] =>
   liveSource(plan)?.handle.use((held) => held.unchangedValues(id) as AttributeValue[]) ?? [];
+
+/** See src/plan/diffs/diff_arguments.rs. */
+export interface DiffArguments {
+  old: string;
+  new: string;
+  immutable: string[];
+}
+
+/** For the live page only. Null unless the input has the whole state and inputs of a dynamic resource. */
+export const diffArgumentsOf = (resource: Resource): DiffArguments | null =>
+  liveSource(resource)?.handle.use((held) => held.diffArguments(resource.id) as DiffArguments | null) ?? null;

@@ -56,6 +56,10 @@ export class ComparisonHandle {
      */
     diagnostics(): any;
     /**
+     * See [`api::Comparison::diff_arguments`].
+     */
+    diffArguments(resource: number): any;
+    /**
      * See [`api::Comparison::fact_rules`].
      */
     factRules(): any;
@@ -299,6 +303,7 @@ export interface InitOutput {
     readonly comparisonhandle_detail: (a: number, b: number) => [number, number, number];
     readonly comparisonhandle_detailedDiff: (a: number, b: number) => [number, number, number];
     readonly comparisonhandle_diagnostics: (a: number) => [number, number, number];
+    readonly comparisonhandle_diffArguments: (a: number, b: number) => [number, number, number];
     readonly comparisonhandle_factRules: (a: number) => [number, number, number];
     readonly comparisonhandle_findings: (a: number, b: number) => [number, number, number];
     readonly comparisonhandle_fixes: (a: number, b: number) => [number, number, number];

@@ -266,6 +266,12 @@ impl ComparisonHandle {
         to_js(&self.0.unchanged_values(resource))
     }
 
+    /// See [`api::Comparison::diff_arguments`].
+    #[wasm_bindgen(js_name = diffArguments)]
+    pub fn diff_arguments(&self, resource: u32) -> Answer {
+        to_js(&self.0.diff_arguments(resource))
+    }
+
     /// The report without its findings.
     pub fn report(&self) -> Answer {
         to_js(&rows::plan_row(&self.0))

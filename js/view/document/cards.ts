@@ -30,6 +30,7 @@ import { changesAccess } from "../template/access.js";
 import type { AdviceView, CascadeView, ChangeView, RichText } from "../types.js";
 import { diffOf } from "../values/attributes.js";
 import { compareNames, type SectionNames, sectionsOf, totalsLabel } from "./contents.js";
+import { faultyDiffOf } from "./faulty-diff.js";
 import { lazy } from "./lazy.js";
 import {
   declarationRow,
@@ -166,6 +167,7 @@ export class StackCards {
       totals: totalsLabel(membersOf(group)),
       notes: nonEmpty(view.assessment, ...view.notes, elsewhereNote(group, resources)),
       advice,
+      faultyDiff: faultyDiffOf(group.roots[0]),
       graph: graphOf(view),
       shifts: view.edit?.shifts ?? emptyList(),
     };
@@ -269,6 +271,7 @@ export class StackCards {
       totals: "",
       notes: [],
       advice: [],
+      faultyDiff: null,
       graph: null,
       shifts: emptyList(),
       traces: emptyList(),

@@ -40,6 +40,8 @@ export interface CardView {
   totals: string;
   notes: RichText[];
   advice: AdviceView[];
+  /** A dynamic resource whose `diff` the advice corrects. */
+  faultyDiff: ResourceLink | null;
   graph: CascadeView | null;
   shifts: Truncated<ShiftView>;
   traces: Truncated<TraceView>;

@@ -2,6 +2,7 @@
 
 pub mod caches;
 mod counterparts;
+pub mod diff_arguments;
 pub mod routine;
 mod rows;
 mod short_rows;

@@ -20,7 +20,7 @@ use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
 
 /// A value at this depth is listed whole, which bounds the length of paths.
-const MAX_DEPTH: usize = 16;
+pub const MAX_DEPTH: usize = 16;
 
 impl ReviewedPlan {
     /// The attributes that are not null, in input order. Lists of scalars are one value. These are for

@@ -2,6 +2,7 @@
 
 import type { Comparison, Diagnostic } from "whyreplace";
 import { mergeRules, toMarkdown, toPython, toRules, toTypeScript } from "whyreplace";
+import { diffArgumentsOf } from "#package/bridge/source.js";
 import { type Forecast, forecastOf } from "#package/codegen/forecast.js";
 import { PYTHON } from "#package/codegen/python/index.js";
 import { TYPESCRIPT } from "#package/codegen/typescript/index.js";
@@ -13,9 +14,9 @@ import { shownDiagnostics } from "#package/view/plan/summary/fragment.js";
 import { exportedText, prettyJson } from "../report/export.js";
 import { Presenter } from "../report/presenter.js";
 import type { ExportedText, ResourceDetail, Result, Selection } from "../report/types.js";
-import { NO_RULES, pairOptions, planOptions, type Settings } from "./inputs.js";
+import { type Inputs, NO_RULES, pairOptions, planOptions, type Settings } from "./inputs.js";
 import { questionKeys } from "./question.js";
-import { editRules } from "./rule-edits.js";
+import { editRules, type KeywordEdit } from "./rule-edits.js";
 import { sourceParts } from "./source-parts.js";
 
 export type ExportKind = "typescript" | "python" | "rules" | "markdown" | "report";
@@ -102,6 +103,21 @@ export class Session {
     const report = this.#redacted;
     if (isPlan(report) || report.format === "refused") return undefined;
     return forecastOf(this.#exportedRules(withSuggestions), report);
+  }
+
+  /** The state and new inputs of a dynamic resource, with the rules that its replacement shows. */
+  pairOf(id: number): Partial<Inputs> {
+    const resource = resourcesOf(this.#redacted).find((each) => each.id === id);
+    const found = resource && diffArgumentsOf(resource);
+    if (!found) throw new Error("the resource has no documents");
+
+    const { immutable, ...documents } = found;
+    const together = immutable.map(
+      (path): KeywordEdit => ({ path, keywords: ["immutable"], families: ["cost"] }),
+    );
+    const rules = editRules(NO_RULES, { type: "", address: null }, { together });
+    // The resource is the user's own, whichever known type its keys fit.
+    return { ...documents, rules, options: { typeInference: false } };
   }
 
   #reportWithoutRules(): Report {

@@ -100,6 +100,7 @@ const METHODS = {
     withNew(otherNew, (session) => session.export(kind, withSuggestions)),
   forecast: (withSuggestions: boolean, otherNew?: string) =>
     withNew(otherNew, (session) => session.forecast(withSuggestions)),
+  pairOf: (id: number) => current().pairOf(id),
   correctedNew(): Blob {
     const { report } = current();
     const text = isPlan(report) ? null : report.correctedNew();

@@ -14,7 +14,7 @@ import { PAGE_SIZE } from "../report/types.js";
 import { button } from "../ui/fields.js";
 import type { View } from "../ui/text.js";
 import { breakableText, code, count, number, numberedList, omitted, paragraph, showIf } from "../ui/text.js";
-import { adviceView } from "./advice.js";
+import { adviceView, faultyDiffView } from "./advice.js";
 import type { PlanController } from "./controller.js";
 import { graphView } from "./graph.js";
 import { changedLines } from "./lines.js";
@@ -37,13 +37,14 @@ const UNLOADED_NOUN: Partial<Record<CardKind, string>> = {
 
 export function cardView(plan: PlanController, card: LoadedCard): View {
   const { view, entries } = card;
-  return memoized(plan, entries, [card], () => {
+  const { readonly } = plan.context.host;
+  return memoized(plan, entries, [card, readonly], () => {
     const visible = entries.filter(({ id }) => plan.isVisible(id));
     const rows = entries.flatMap(({ row }) => row ?? []);
     const unloaded = visible.filter(({ row }) => row === null);
 
     return html`<section class="plan-card" data-kind=${view.kind} ?hidden=${plan.isFiltered && visible.length === 0}>
-      ${guard([view], () => cardHeader(plan, view))}
+      ${guard([view, readonly], () => cardHeader(plan, view))}
       ${chunksOf(folded(rows), CHUNK_ROWS).map((chunk) => chunkView(plan, chunk))}
       ${unloadedView(plan, view, unloaded, rows.length > 0)}
       ${guard([view], () => [shiftsView(view.shifts), tracesView(view.traces), view.tables.map(printedTableView)])}
@@ -63,11 +64,15 @@ function memoized(
   return html`${guard([...content, plan.filter, plan.matches, hasOpenRow && Symbol()], render)}`;
 }
 
-function cardHeader(plan: PlanController, { title, totals, notes, advice, graph }: CardView): View {
+function cardHeader(
+  plan: PlanController,
+  { title, totals, notes, advice, faultyDiff, graph }: CardView,
+): View {
   return html`<header>
     <div class="card-title"><h3>${breakableText(title)}</h3> <p class="note card-totals">${totals}</p></div>
     ${notes.map((note) => paragraph("note", note))}
     ${advice.map((fix) => adviceView(plan.context, fix))}
+    ${faultyDiffView(plan, faultyDiff)}
     ${graph && graphView(plan, graph)}
   </header>`;
 }

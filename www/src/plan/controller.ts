@@ -42,6 +42,7 @@ export class PlanController implements ReactiveController {
     readonly context: Context,
     private readonly rules: RulesController,
     private readonly share: ShareController,
+    readonly openAsPair: (id: number) => Promise<void>,
   ) {
     this.loader = new DocumentLoader(context);
     this.bar = new StickyBar(context.host);

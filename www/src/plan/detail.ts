@@ -19,7 +19,7 @@ import { valueText } from "../table/value.js";
 import { button } from "../ui/fields.js";
 import type { View } from "../ui/text.js";
 import { breakable, code, count, number, numberedList, showIf, userText } from "../ui/text.js";
-import { adviceView } from "./advice.js";
+import { adviceView, faultyDiffView } from "./advice.js";
 import type { PlanController } from "./controller.js";
 import { changedLines } from "./lines.js";
 import type { OpenResource } from "./open-resource.js";
@@ -77,12 +77,12 @@ function valuesView(opened: OpenResource, { values }: ResourceDetail, row: RowVi
 /** Repeats the card's advice only to add its code. */
 function nextSteps(
   plan: PlanController,
-  { id, advice, otherAdvice }: NonNullable<ResourceDetail["change"]>,
+  { id, advice, otherAdvice, faultyDiff }: NonNullable<ResourceDetail["change"]>,
 ): View {
   const { entries, cards } = plan.loader.document;
-  const inCard = cards.get(entries.get(id)?.card ?? "")?.view.advice ?? [];
+  const card = cards.get(entries.get(id)?.card ?? "")?.view;
   const isInCard = (fix: AdviceView) =>
-    inCard.some(
+    card?.advice.some(
       ({ text, snippets }) =>
         plainText(text) === plainText(fix.text) && snippets.length >= fix.snippets.length,
     );
@@ -91,6 +91,7 @@ function nextSteps(
   const others = html`<details><summary>${advice.length > 0 ? "Other options" : "Options"}</summary>${otherAdvice.map(view)}</details>`;
   return html`<div class="advice">
     ${advice.filter((fix) => !isInCard(fix)).map(view)} ${showIf(otherAdvice.length > 0, others)}
+    ${showIf(card?.faultyDiff?.id !== id, faultyDiffView(plan, faultyDiff))}
   </div>`;
 }
 

@@ -1,0 +1,174 @@
+//! Writes the two arguments of a dynamic provider's `diff` as documents, for the editors of the live page.
+//!
+//! ```text
+//! outputs   {"__provider": "…", "size": "3", "token": "t-1"}   old        {"size": "3", "token": "[secret]"}
+//! inputs    {"__provider": "…", "size": 3, "token": <secret>}  new        {"size": 3, "token": "[secret]"}
+//! replaces  ["size", "token"]                                  immutable  ["size"]
+//! ```
+//!
+//! A value that a report redacts, even in part or on one side only, becomes Pulumi's mask. Two masks are not
+//! comparable, whereas two partly redacted strings would pass for equal.
+
+use crate::model::engine_keys::is_engine_key_in_state;
+use crate::model::{ChangeValues, ResourceChange, SideSpans};
+use crate::plan::ReviewedPlan;
+use crate::plan::id::ChangeId;
+use crate::plan::values::attribute_values::{MAX_DEPTH, values_of_side};
+use crate::report::{Redact, ReviewedResource, redact_fields};
+use crate::schema::Classification;
+use crate::syntax::cursor::Cursor;
+use indexmap::IndexMap;
+use json_diff::json::{self, Document, NodeId};
+use json_diff::path::{Path, Step};
+use json_diff::pulumi_value::MASK;
+use serde::Serialize;
+use std::collections::BTreeSet;
+
+/// Generated code records the names of the inputs under this key of the state.
+const INPUT_KEYS: &str = "_inputKeys";
+
+#[derive(Debug, Serialize)]
+pub struct DiffArguments {
+    /// The state, as indented JSON.
+    old: String,
+    /// The new inputs, likewise.
+    new: String,
+    /// The paths of the inputs that force replacement, and for which the state holds another value.
+    immutable: Vec<String>,
+}
+
+redact_fields! {
+    DiffArguments: old new immutable;
+}
+
+impl ReviewedPlan {
+    /// `None` unless the resource is dynamic, and the input has its whole state and new inputs.
+    pub fn diff_arguments(&self, id: ChangeId) -> Option<DiffArguments> {
+        let change = self.change(id)?;
+        let ChangeValues::Pair(sides) = &change.values else { return None };
+        if !change.is_dynamic() || !sides.is_state || change.has_elided_values() {
+            return None;
+        }
+
+        // A report adds the removed inputs to the state. `diff` does not get them, but their masks apply.
+        let reported = self.resource(id)?;
+        let values = ChangeValues::Pair(SideSpans { removed_inputs: Vec::new(), ..sides.clone() });
+        let stored = ResourceChange { values, ..change.clone() };
+        let reviewed = self.inputs.review_change(&stored, &self.resources[id].effects).ok()?;
+        let reviewed = reviewed.with_secrets(self.secret_texts(), 0);
+
+        let mut masks = Masks::default();
+        masks.add_values(change, &reported);
+        masks.add_values(change, &reviewed);
+        masks.add_differences(&reviewed);
+
+        let forcing = change.replace_paths.iter().filter(|path| holds_other_value(&reviewed, path));
+        Some(DiffArguments {
+            old: masks.document(&reviewed.documents.old)?,
+            new: masks.document(&reviewed.documents.new)?,
+            immutable: forcing.map(Path::to_string).collect(),
+        })
+    }
+}
+
+fn is_bookkeeping(key: &str) -> bool {
+    is_engine_key_in_state(key) || key == INPUT_KEYS
+}
+
+/// Whether both sides have a value for an input, and the two are known to differ.
+fn holds_other_value(reviewed: &ReviewedResource, path: &Path) -> bool {
+    let is_set = |side: &Document| path.find(side).is_some_and(|node| side.raw(node) != "null");
+    if path.keys().any(is_bookkeeping) || !is_set(&reviewed.documents.old) || !is_set(&reviewed.documents.new)
+    {
+        return false;
+    }
+
+    reviewed.differences().iter().any(|each| {
+        let is_opaque = matches!(each.class, Classification::Masked | Classification::Unknown);
+        each.site.is_some() && !is_opaque && path.contains(&each.path)
+    })
+}
+
+/// The values to replace with a mask.
+#[derive(Default)]
+struct Masks {
+    /// These apply to both sides.
+    paths: BTreeSet<String>,
+    /// The offsets of values in the input. In a shifted list, the two values of a difference have no common path.
+    starts: BTreeSet<u32>,
+}
+
+impl Masks {
+    /// Adds the values that are secret by themselves.
+    fn add_values(&mut self, change: &ResourceChange, reviewed: &ReviewedResource) {
+        for is_new in [false, true] {
+            let values = values_of_side(change, reviewed, is_new).into_iter();
+            self.paths.extend(values.filter(|each| each.value.masked.is_some()).map(|each| each.path));
+        }
+    }
+
+    /// Adds those that are secret because of the other side, such as a value whose hash the state holds.
+    fn add_differences(&mut self, reviewed: &ReviewedResource) {
+        for (_, context) in reviewed.decision().contexts(|_| true) {
+            if reviewed.explained.masking.reason(&context).is_none() {
+                continue;
+            }
+
+            let sides: [(&Document, &Document, Option<NodeId>); 2] = [
+                (&reviewed.documents.old, context.documents.old, context.old),
+                (&reviewed.documents.new, context.documents.new, context.new),
+            ];
+            for (whole, document, node) in sides {
+                let Some(value) = node.map(|node| Cursor::at(document, node)) else { continue };
+                if value.is_in(whole) {
+                    self.starts.insert(value.span().start);
+                } else {
+                    // A rule has decoded a string somewhere in this property.
+                    self.paths.insert(Path(vec![Step::Key(context.property())]).to_string());
+                }
+            }
+        }
+    }
+
+    /// `None` if the document is absent, or masked whole.
+    fn document(&self, document: &Document) -> Option<String> {
+        let text = self.json(Cursor::root(document), &mut Path::default());
+        text.starts_with('{').then_some(text)
+    }
+
+    fn json(&self, value: Cursor, path: &mut Path) -> String {
+        let span = value.span();
+        let is_whole = !value.is_container() || path.0.len() >= MAX_DEPTH;
+        let end = if is_whole { span.end } else { span.start + 1 };
+        if self.paths.contains(&path.to_string()) || self.starts.range(span.start..end).next().is_some() {
+            return json::quoted(MASK);
+        }
+        if is_whole {
+            return value.json().to_owned();
+        }
+
+        let indent = "  ".repeat(path.0.len());
+        let mut lines = Vec::new();
+        for (step, child) in children(value) {
+            let label = if let Step::Key(key) = &step { json::quoted(key) + ": " } else { String::new() };
+            path.0.push(step);
+            lines
+                .push(format!("{indent}  {label}{}", self.json(Cursor::at(value.location().0, child), path)));
+            path.0.pop();
+        }
+
+        let (open, close) = if value.is_map() { ('{', '}') } else { ('[', ']') };
+        if lines.is_empty() {
+            return format!("{open}{close}");
+        }
+        format!("{open}\n{}\n{indent}{close}", lines.join(",\n"))
+    }
+}
+
+/// The members or elements of a value. The last duplicate key wins.
+fn children(value: Cursor) -> IndexMap<Step, NodeId> {
+    let members = value.members().filter(|(key, _)| !is_bookkeeping(key));
+    let members = members.map(|(key, member)| (Step::Key(key), member));
+    let elements = (0..).map(Step::Index).zip(value.elements());
+    members.chain(elements).map(|(step, child)| (step, child.location().1)).collect()
+}
