@@ -99,6 +99,32 @@ describe("a scaling group", () => {
   });
 });
 
+describe("the security groups of an instance", () => {
+  const instance = (Properties: object) => ({ Type: "AWS::EC2::Instance", Properties });
+  const inSubnet = (SubnetId: unknown) => (id: string) => ({ SubnetId, SecurityGroupIds: [id] });
+
+  test.each<[name: string, properties: (id: string) => object, expected: string]>([
+    ["in one subnet", inSubnet("subnet-1"), "definite update"],
+    ["in a parameter's subnet", inSubnet({ Ref: "Name" }), "definite update"],
+    ["without a subnet", inSubnet(undefined), "possible replace"],
+    [
+      "in an optional subnet",
+      inSubnet({ "Fn::If": ["IsProd", "subnet-1", { Ref: "AWS::NoValue" }] }),
+      "possible replace",
+    ],
+    ["in another subnet", (id) => inSubnet(`subnet-${id}`)(id), "definite replace"],
+    ["beside new user data", (id) => ({ ...inSubnet("subnet-1")(id), UserData: id }), "possible replace"],
+    ["by name", (id) => ({ SubnetId: "subnet-1", SecurityGroups: [id] }), "definite replace"],
+    [
+      "in an interface",
+      (id) => ({ NetworkInterfaces: [{ SubnetId: "subnet-1", GroupSet: [id] }] }),
+      "definite replace",
+    ],
+  ])("%s", (_, properties, expected) => {
+    expect(outcome(instance(properties("a")), instance(properties("b")))).toBe(expected);
+  });
+});
+
 describe("parameters", () => {
   const lambda = (Variables: object, FunctionName?: unknown) => ({
     Type: "AWS::Lambda::Function",

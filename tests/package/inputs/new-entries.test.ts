@@ -84,3 +84,14 @@ test.each([
 ])("%s is no change", (_, old, now, options) => {
   expect(outcome(old, now, options).gate).toBe("passed");
 });
+
+test.each([
+  ["a doubt, with its reason", {}],
+  ["a fact, if the old value is given", { Size: "small" }],
+])("another value is worded as %s", (_, oldParameters) => {
+  const options = { schemas, parameters: { Size: "large" }, oldParameters };
+  const { diagnostics } = reviewTemplates(images({ eu: SMALL }), images({ eu: BOTH }), options);
+  expect(
+    diagnostics.filter(({ code }) => code === "prediction-cause").map(({ message }) => message),
+  ).toMatchSnapshot();
+});

@@ -23,6 +23,16 @@ fn is_off(value: &Expr, path: &str) -> bool {
     }
 }
 
+/// Whether an unchanged setting lets a property change in place, as a subnet does for security groups.
+pub fn is_in_place_by_setting(sides: [&Definition; 2], property: &str, differ: Differ) -> bool {
+    let Some(setting) = sides[0].behavior().in_place_with(property) else { return false };
+    let [old, new] = sides.map(|side| side.properties.get(setting));
+
+    let may_be_unset =
+        old.contains(&|inner| matches!(inner, Expr::Absent | Expr::Unknown)) || old.scalar() == Some("");
+    !may_be_unset && differ.differs(old, new) == Truth::No
+}
+
 /// Whether this is the CDK's `AwsCustomResource`, and its handler returns the deployed physical ID again.
 ///
 /// That ID came from the old `Create` or `Update` call, so all four calls must state the same one.

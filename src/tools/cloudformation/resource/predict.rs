@@ -1,7 +1,7 @@
 //! Predicts the action for one resource, and its effect on references to it.
 
 use super::conditions::toggle;
-use super::in_place::{declines_replacement, repeats_physical_id};
+use super::in_place::{declines_replacement, is_in_place_by_setting, repeats_physical_id};
 use crate::model::Truth;
 use crate::providers::assets::{ASSET_HASH_DIGITS, is_asset_hash};
 use crate::schema::Action;
@@ -101,8 +101,11 @@ fn modify(result: &mut Transition, [old, new]: [&Definition; 2], schemas: &Schem
         if declines_replacement([old, new]) {
             schema = schema.map(|schema| TypeSchema { conditional: "", ..schema });
         }
-        (replaced, result.forced_by) =
-            replacement(schema, new.behavior(), &old.properties, &new.properties, differ);
+        result.forced_by = replacement(schema, new.behavior(), &old.properties, &new.properties, differ);
+        result.forced_by.retain(|(path, chance)| {
+            *chance == Truth::Yes || !is_in_place_by_setting([old, new], path, differ)
+        });
+        replaced = result.forced_by.iter().map(|(_, chance)| *chance).max().unwrap_or(Truth::No);
     }
 
     if replaced > Truth::No {
@@ -134,19 +137,17 @@ fn adds_or_removes_value(old: &Expr, new: &Expr) -> bool {
     }
 }
 
-/// Returns whether a change of properties replaces a resource, and the paths that force it. Without a schema, any change may.
+/// Returns the changed paths that force replacement, each with its certainty. Without a schema, any change may.
 pub fn replacement(
     schema: Option<TypeSchema>,
     behavior: TypeBehavior,
     old: &Expr,
     new: &Expr,
     differ: Differ,
-) -> (Truth, Vec<(String, Truth)>) {
-    let mut replaced = Truth::No;
+) -> Vec<(String, Truth)> {
     let mut paths = Vec::new();
     let mut add = |path: &str, chance: Truth| {
         if chance > Truth::No {
-            replaced = replaced.max(chance);
             paths.push((path.to_owned(), chance));
         }
     };
@@ -170,7 +171,7 @@ pub fn replacement(
             add(name, differ.edits_item(old.get(name), new.get(name), key));
         }
     }
-    (replaced, paths)
+    paths
 }
 
 /// Removes the content hashes of CDK assets from all text.

@@ -216,8 +216,7 @@ impl<'t> RenameSearch<'t> {
         let (removed, created) = (&self.resources.all[from], &self.resources.all[to]);
         let (old, new) = (removed.latest(), created.latest());
         let pinned = old.properties.rewrite(&|value| self.retarget(value));
-        let (_, forced_by) =
-            replacement(created.schema, new.behavior(), &pinned, &new.properties, Differ::STATIC);
+        let forced_by = replacement(created.schema, new.behavior(), &pinned, &new.properties, Differ::STATIC);
 
         let property = |name: String| {
             let is_derived = mentions_scope(old, new, &name) || mentions_scope(new, old, &name);

@@ -5,7 +5,7 @@ use crate::model::Truth;
 use crate::schema::Action;
 use crate::syntax::cursor::Cursor;
 use crate::tools::cloudformation::display::declarations::ChangedDeclaration;
-use crate::tools::cloudformation::values::parameters::StackParameters;
+use crate::tools::cloudformation::values::parameters::{StackArguments, StackParameters};
 use crate::tools::cloudformation::values::transition::{Declaration, Definition, TemplateEdit, Transitions};
 use crate::tools::cloudformation::values::value::Expr;
 use crate::tools::cloudformation::values::written::changed_entries;
@@ -14,6 +14,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The key under which a resource's uses of its own condition are recorded.
 pub const OWN_CONDITION: &str = "Condition";
+
+const DOUBT_REASON: &str =
+    ". The old template may lack the mapping entry that its new value selects, so pass its old value too";
 
 /// The changed properties and resources that use each edit.
 pub type EditUsers = BTreeMap<TemplateEdit, BTreeSet<String>>;
@@ -37,22 +40,24 @@ pub fn find(templates: [Cursor; 2], parameters: &StackParameters) -> BTreeSet<Te
 }
 
 /// Returns a note for each edit that a changed property or a changed condition uses, and for each other edited parameter.
-pub fn causes(declarations: &[ChangedDeclaration], users: &EditUsers) -> Vec<Problem> {
+pub fn causes(
+    declarations: &[ChangedDeclaration],
+    users: &EditUsers,
+    parameters: &StackParameters,
+    arguments: &StackArguments,
+) -> Vec<Problem> {
     let mut causes = Vec::new();
     for ((kind, name), users) in users {
         let declaration = declarations.iter().find(|each| each.kind == *kind && each.name == *name);
-        let mut cause = declaration.map_or_else(
-            || {
-                Problem::new(
-                    Code::PredictionCause,
-                    format!("{} `{name}` has another value", kind.noun()),
-                    None,
-                )
-            },
-            ChangedDeclaration::diagnostic,
-        );
+        let mut cause = match declaration {
+            Some(declaration) => declaration.diagnostic(),
+            None => other_value(*kind, name, parameters),
+        };
         cause.message.push_str(", and is used by ");
         cause.message.push_str(&listed(users.iter().map(String::as_str), ", "));
+        if *kind == Declaration::Parameter && arguments.doubted.contains(name) {
+            cause.message.push_str(DOUBT_REASON);
+        }
         causes.push(cause);
     }
 
@@ -65,6 +70,13 @@ pub fn causes(declarations: &[ChangedDeclaration], users: &EditUsers) -> Vec<Pro
         }
     }
     causes
+}
+
+/// The note for a value that differs, or may, although its declaration does not.
+fn other_value(kind: Declaration, name: &str, parameters: &StackParameters) -> Problem {
+    let is_possible = kind == Declaration::Parameter && parameters.changes.get(name) == Some(&Truth::Maybe);
+    let verb = if is_possible { "may have" } else { "has" };
+    Problem::new(Code::PredictionCause, format!("{} `{name}` {verb} another value", kind.noun()), None)
 }
 
 pub fn changed_users(resources: &Transitions) -> EditUsers {

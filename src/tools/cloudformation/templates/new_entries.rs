@@ -45,6 +45,7 @@ pub fn withdraw_doubtful_values(arguments: &mut StackArguments, templates: [Curs
 
     for name in doubtful_parameters(arguments, templates) {
         arguments.assumed.remove(&name);
+        arguments.doubted.insert(name.clone());
         arguments.values[OLD].remove(&name);
         let change = arguments.changes.get(&name).copied().unwrap_or_default();
         arguments.changes.insert(name, change.max(Truth::Maybe));

@@ -171,7 +171,7 @@ impl<'p> StackPredictor<'p> {
         let users = edits::changed_users(&update.resources);
         let declarations = changed_declarations(roots, &update, &users);
         self.emit(stack, &update, &declarations);
-        self.causes.extend(edits::causes(&declarations, &users));
+        self.causes.extend(edits::causes(&declarations, &users, &update.parameters, arguments));
 
         let interface = StackInterface {
             outputs: update.output_changes(),

@@ -25,7 +25,7 @@ pub fn forcing_paths(
             set_unknown(&mut judged, &path.0);
         }
     }
-    let (_, mut paths) = replacement(schema, new.behavior(), &old.properties, &judged, Differ::STATIC);
+    let mut paths = replacement(schema, new.behavior(), &old.properties, &judged, Differ::STATIC);
     for (name, key) in new.behavior().immutable_items() {
         if *judged.get(name) == Expr::Unknown && may_edit_item([old, new], name, key) {
             paths.push((name.to_owned(), Truth::Maybe));

@@ -94,6 +94,11 @@ impl TypeBehavior {
         self.0.get("replacementFlag").scalar()
     }
 
+    /// The property whose unchanged value rules out that a conditional property causes a replacement.
+    pub fn in_place_with(self, property: &str) -> Option<&'static str> {
+        self.0.get("inPlaceWith").get(property).scalar()
+    }
+
     pub fn updates_in_place(self, property: &str) -> bool {
         self.lists("updatesInPlace", property)
     }

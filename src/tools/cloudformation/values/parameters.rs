@@ -33,6 +33,8 @@ pub struct StackArguments {
     pub values: [Fields; 2],
     /// The parameters whose old value is only assumed to be the new one.
     pub assumed: BTreeSet<String>,
+    /// The parameters for which that assumption is withdrawn, because of an edited mapping.
+    pub doubted: BTreeSet<String>,
     /// Whether each value from a parent stack changes, and each whose assumed old value is in doubt.
     pub changes: IndexMap<String, Truth>,
     /// Whether the parent computes the whole map of values, and it may change.
