@@ -38,6 +38,8 @@ pub struct Excerpt {
     pub object_sources: Vec<DiffSource>,
     /// For one of those, its key in the whole documents.
     pub object_key: Option<String>,
+    /// For one of those, whether the selector of another may change.
+    pub is_beside_selector_edit: bool,
 }
 
 impl Excerpt {

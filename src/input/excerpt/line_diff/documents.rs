@@ -3,6 +3,7 @@
 use super::files::DiffFile;
 use super::hunks::{Hunk, Unread};
 use super::layout::{HunkLayout, ParsedFile};
+use super::selectors::may_change_selector;
 use super::split::LineDiff;
 use super::strays::StrayChange;
 use super::tree::{HunkNode, HunkTrees};
@@ -40,16 +41,31 @@ pub fn read_documents(
     let mut whole = pair_of(&files, warnings, source, limits)?;
 
     if files.len() > 1 {
-        for file in files.chunks(1) {
-            let ExcerptPair { documents, excerpt, .. } =
-                pair_of(file, file[0].warnings.clone(), source, limits)?;
-            let name = file[0].key.clone();
-            let excerpt = Some(Rc::new(Excerpt { object_key: Some(name.clone()), ..excerpt }));
-            whole.objects.push(InputObject { name, documents: documents.map(Rc::new), excerpt });
-            whole.excerpt.object_sources.push(file[0].file.header.source);
-        }
+        whole.objects = objects_of(&files, source, limits)?;
+        whole.excerpt.object_sources = files.iter().map(|each| each.file.header.source).collect();
     }
     Ok(whole)
+}
+
+fn objects_of(
+    files: &[ParsedFile],
+    source: &Source,
+    limits: Limits,
+) -> Result<Vec<InputObject>, ParseFailure> {
+    let mut pairs = Vec::new();
+    for file in files.chunks(1) {
+        pairs.push(pair_of(file, file[0].warnings.clone(), source, limits)?);
+    }
+    let selector_edits = pairs.iter().filter(|pair| may_change_selector(pair)).count();
+
+    let mut objects = Vec::new();
+    for (file, pair) in files.iter().zip(pairs) {
+        let is_beside_selector_edit = selector_edits > usize::from(may_change_selector(&pair));
+        let excerpt = Excerpt { object_key: Some(file.key.clone()), is_beside_selector_edit, ..pair.excerpt };
+        let documents = pair.documents.map(Rc::new);
+        objects.push(InputObject { name: file.key.clone(), documents, excerpt: Some(Rc::new(excerpt)) });
+    }
+    Ok(objects)
 }
 
 /// Returns the files that have a change, or the first hunk if nothing can be read.

@@ -23,6 +23,7 @@ mod hunks;
 mod items;
 mod layout;
 mod outside;
+mod selectors;
 mod split;
 mod strays;
 mod tree;
