@@ -19,8 +19,11 @@ const DOUBTS: Record<MoveDoubt, string> = {
   "masked-values": "Some values are masked, so they may differ.",
   "already-moved": "A `moved` block already applies to this object: correct that block instead.",
   "target-exists": "The new address is still in the state: remove it from there first.",
-  "source-declared": "A `moved` block is rejected while the old resource is declared.",
+  "source-declared": "",
 };
+
+const sourceDeclaredText = (cli: string): string =>
+  `Use ${code(`${cli} state mv`)}: a \`moved\` block is rejected while the old resource is declared.`;
 
 export const MOVES = {
   Renamed: ({ moves, own: [move], component, outcome }, { tool, target, grade }) => {
@@ -34,9 +37,10 @@ export const MOVES = {
     const effect = component
       ? `on the component ${code(shortAddress(component.to))}, whose children inherit the alias`
       : `to keep the existing ${objects}`;
-    const declare = outcome.doubt === "source-declared" ? tool.moveInState : tool.move;
+    const declare = outcome.isSourceDeclared ? tool.moveInState : tool.move;
     return withOutcome(outcome, {
       text: `${condition} the rename ${effect}.`,
+      more: outcome.isSourceDeclared && sourceDeclaredText(target.cli),
       cost:
         grade === "certain"
           ? ""
@@ -77,7 +81,8 @@ export const MOVES = {
 
 /** Adds the prediction for recommended moves, or the reason why they are only candidates. */
 function withOutcome({ doubt, avoids, isJoint }: MoveOutcome, wording: Wording): Wording {
-  if (doubt !== null) return { ...wording, more: DOUBTS[doubt], mayReplace: doubt === "may-replace" };
+  if (doubt !== null)
+    return { ...wording, more: sentences(wording.more, DOUBTS[doubt]), mayReplace: doubt === "may-replace" };
   const subject = isJoint ? "With the other moves, this" : "This";
   return { ...wording, more: `${subject} avoids ${pluralize(avoids, "destructive change")}.`, avoids };
 }

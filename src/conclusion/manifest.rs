@@ -82,6 +82,9 @@ fn replacement_reasons(differences: &PairDifferences, old: Cursor, new: Cursor) 
     if reasons.is_empty() && is_recreated_hook(old, new) {
         reasons.push(KeyReason::of_resource(KeyReasonKind::HelmHook));
     }
+    if reasons.is_empty() && stays_headless(differences, old, new) {
+        reasons.push(KeyReason::of_resource(KeyReasonKind::StaysHeadless));
+    }
 
     let is_forced_by_removals =
         forcing().next().is_some() && forcing().all(|each| each.kind == ChangeKind::Delete);
@@ -89,6 +92,30 @@ fn replacement_reasons(differences: &PairDifferences, old: Cursor, new: Cursor) 
         reasons.push(KeyReason::of_resource(KeyReasonKind::AssumedApplied));
     }
     reasons
+}
+
+/// Whether the only immutable edit is to drop `clusterIP: None`. The API server fills that value in again,
+/// and then rejects it for a `NodePort` or `LoadBalancer`.
+fn stays_headless(differences: &PairDifferences, old: Cursor, new: Cursor) -> bool {
+    let is_service = differences.facts.is_some_and(|applied| kind_of(&applied.facts) == "Service");
+    let drops_none = spec_text(old, "clusterIP") == "None" && spec_text(new, "clusterIP").is_empty();
+    if !is_service || !drops_none {
+        return false;
+    }
+
+    let keeps_type = [old, new].iter().all(|side| matches!(&*spec_text(*side, "type"), "" | "ClusterIP"));
+    let is_hidden_type = |path: &Path| path.has_hidden_parent() && path.keys().last() == Some("type");
+    let may_hide_type = differences.excerpt().is_some_and(|excerpt| excerpt.unread_hunks > 0)
+        || differences.all.iter().any(|each| is_hidden_type(&each.assessed.path));
+
+    let mut forcing = differences.all.iter().filter(|each| each.forces_as_written);
+    keeps_type && !may_hide_type && forcing.all(|each| each.assessed.path.keys().eq(["spec", "clusterIP"]))
+}
+
+/// Empty if the field is unset.
+fn spec_text(object: Cursor, name: &str) -> String {
+    let value = object.get("spec").and_then(|spec| spec.get(name));
+    value.map(|value| value.text().unwrap_or_else(|| value.json().to_owned())).unwrap_or_default()
 }
 
 fn is_metadata(path: &Path, name: &str) -> bool {

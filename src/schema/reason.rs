@@ -152,6 +152,8 @@ words! { (test)
         HelmKeeps = "helm-keeps",
         /// The object is a hook, which Helm creates again instead of updating it. The path is empty.
         HelmHook = "helm-hook",
+        /// A Service drops `clusterIP: None`. The API server accepts that, but keeps the value. The path is empty.
+        StaysHeadless = "stays-headless",
         /// The inputs are streams of manifests, and `objects` has their verdicts. The path is empty, and the detail counts the unchanged objects.
         Stream = "stream",
         /// The input is one object of such streams. The path is empty, and the detail is its kind.

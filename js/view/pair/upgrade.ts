@@ -22,6 +22,8 @@ export function stopsUpgrade(conclusion: Conclusion): boolean {
 }
 
 function updatesImmutableField(conclusion: Conclusion): boolean {
+  if (hasReason(conclusion, "stays-headless")) return false;
+
   const isCreatedAgain = isRecreatedHook(conclusion) || hasReason(conclusion, "other-object");
   return conclusion.expected.action === "replace" && !isCreatedAgain && !hasReason(conclusion, "by-rule");
 }

@@ -36,6 +36,7 @@ impl<'p> InvolvedMoves<'p> {
     fn outcome(&self, is_complete: bool) -> MoveOutcome {
         MoveOutcome {
             doubt: self.set.doubt,
+            is_source_declared: self.set.is_source_declared,
             avoids: self.set.avoids,
             is_joint: self.set.is_joint || !is_complete,
         }

@@ -98,8 +98,7 @@ impl<'o> Blocks<'o> {
             return None;
         }
 
-        let is_rename = self.objects.action(object) == Some(Action::Delete)
-            && self.objects.action(slot) == Some(Action::Create);
+        let is_rename = self.is_rename(object, slot);
         if from.previous_address.is_some() && !(is_rename && implied_move(from).is_some()) {
             return Some(MoveDoubt::AlreadyMoved);
         }
@@ -107,14 +106,29 @@ impl<'o> Blocks<'o> {
             return to.previous_address.is_some().then_some(MoveDoubt::AlreadyMoved);
         }
 
-        // Without a key on either side, a block moves the whole resource.
-        let is_whole = !from.address.ends_with(']') && !to.address.ends_with(']');
-        let at_target =
-            if is_whole { self.inside(to, &to.address) } else { self.objects.at(to, &to.address) };
+        let at_target = if moves_whole(from, to) {
+            self.inside(to, &to.address)
+        } else {
+            self.objects.at(to, &to.address)
+        };
         if at_target.iter().any(|index| self.is_in_state(*index)) {
             return Some(MoveDoubt::TargetExists);
         }
-        (is_whole && !is_removed(from)).then_some(MoveDoubt::SourceDeclared)
+        self.is_source_declared(object, slot).then_some(MoveDoubt::SourceDeclared)
+    }
+
+    /// Whether a `moved` block would fail with "Moved object still exists".
+    pub fn is_source_declared(&self, object: ChangeId, slot: ChangeId) -> bool {
+        let [from, to] = [object, slot].map(|index| &self.objects.changes()[index]);
+        from.tool.syntax == ConfigSyntax::Blocks
+            && self.is_rename(object, slot)
+            && moves_whole(from, to)
+            && !is_removed(from)
+    }
+
+    fn is_rename(&self, object: ChangeId, slot: ChangeId) -> bool {
+        self.objects.action(object) == Some(Action::Delete)
+            && self.objects.action(slot) == Some(Action::Create)
     }
 
     /// The widest move that includes an object, with all the objects that it covers.
@@ -203,6 +217,11 @@ impl<'o> Blocks<'o> {
             first.flatten().map(|index| &changes[*index]).filter(|change| change.section == Section::Planned);
         planned.filter_map(implied_move).collect()
     }
+}
+
+/// Without a key on either side, a block moves the whole resource.
+fn moves_whole(from: &ResourceChange, to: &ResourceChange) -> bool {
+    !from.address.ends_with(']') && !to.address.ends_with(']')
 }
 
 /// Whether an object is deleted because its block or module instance is gone, rather than its own instance key.

@@ -43,6 +43,8 @@ pub struct MoveSet {
     pub kind: MoveKind,
     /// Why the moves are only candidates; `None` if they are recommended.
     pub doubt: Option<MoveDoubt>,
+    /// Whether the old resource is still declared, so that only a command can move its object.
+    pub is_source_declared: bool,
     /// The changes whose objects move, sorted by address.
     pub members: Vec<ChangeId>,
     /// In the order to apply them.

@@ -5,6 +5,7 @@ import { facts } from "whyreplace/provider-facts";
 import { comparePasted } from "#package/api/pasted.js";
 import { pairView } from "#package/view/pair/index.js";
 import { objectLayout } from "#package/view/pair/stream.js";
+import { rejectionsIn } from "#package/view/pair/upgrade.js";
 import { annotated } from "../../support/manifests.js";
 
 const API_VERSIONS: Record<string, string> = {
@@ -146,4 +147,20 @@ test.each([
 
   expect(objects.map(({ report }) => report.verdict.action)).toEqual(["delete", "create"]);
   expect(JSON.parse(data?.old?.text ?? "null")).toEqual(old);
+});
+
+test.each([
+  [{}, false],
+  [{ clusterIP: "" }, false],
+  [{ clusterIP: null, type: "ClusterIP" }, false],
+  [{ type: "NodePort" }, true],
+  [{ clusterIP: "", type: "LoadBalancer" }, true],
+  [{ clusterIP: "10.96.0.20" }, true],
+])("a headless Service whose spec becomes %j is rejected: %s", (spec, isRejected) => {
+  const report = upgrade([service("None")], [object("Service door", { spec })]);
+  const conclusion = report.objects?.[0]?.report.conclusion;
+
+  expect(conclusion?.expected.action).toBe("replace");
+  expect(conclusion?.reasons.some(({ kind }) => kind === "stays-headless")).toBe(!isRejected);
+  expect(rejectionsIn(report).length > 0).toBe(isRejected);
 });
