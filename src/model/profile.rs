@@ -23,6 +23,8 @@ pub struct ToolProfile {
     pub reasons: &'static [(&'static str, Event)],
     /// The action reason of a data source that waits for a dependency.
     pub late_read_reason: Option<&'static str>,
+    /// The reason that a report adds to a replacement whose old object survives.
+    pub retention_reason: Option<&'static str>,
     /// Whether the new side is the whole planned state, not only the inputs.
     pub plans_state: bool,
     /// Whether the apply diffs again once unknown values are known, which can cancel a replacement.
@@ -85,6 +87,7 @@ impl ToolProfile {
         references: ReferenceDetail::Attribute,
         reasons: &[],
         late_read_reason: None,
+        retention_reason: None,
         plans_state: false,
         diffs_on_apply: false,
         marks_whole_elements: false,

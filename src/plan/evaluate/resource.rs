@@ -31,7 +31,9 @@ use crate::diff::decide::{
     Documents, NewIs, PlanMetadata, ResourceDecision, StatedChanges, Upstream, limits,
 };
 use crate::explain::{SecretTexts, SideLabels};
-use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, Section, SideSpans, unmarked_copies};
+use crate::model::{
+    ChangeValues, ComparedSides, OldObject, Plan, ResourceChange, Section, SideSpans, unmarked_copies,
+};
 use crate::plan::id::ChangeId;
 use crate::providers::facts::TypeFacts;
 use crate::report::{DisplayContext, ExplainedDecision, ReviewCache, ReviewedResource};
@@ -359,6 +361,12 @@ fn described(
         .stated
         .as_ref()
         .map(|stated| stated.happens(certainty(plan, change, stated.action, &resource.counts, decision)));
+    if let Some(replacement) = happens.as_mut().filter(|happens| happens.action == Action::Replace)
+        && change.old_object == OldObject::Survives
+    {
+        replacement.reasons.extend(change.tool.retention_reason.map(str::to_owned));
+    }
+
     // A log says that an object was deleted. Two states show only that it left the state.
     let is_log = plan.is_past && plan.sides != ComparedSides::States;
     if is_log && let Some(deletion) = happens.as_mut().filter(|happens| happens.action == Action::Delete) {

@@ -16,6 +16,7 @@ pub static PROFILE: ToolProfile = ToolProfile {
         ("delete_because_each_key", Event::EachKey),
         ("delete_because_enabled_false", Event::Disabled),
     ],
+    retention_reason: Some("forget"),
     late_read_reason: Some("read_because_dependency_pending"),
     plans_state: true,
     cascades_silently: false,
