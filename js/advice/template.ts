@@ -43,7 +43,7 @@ export function ignoreOptionText(properties: readonly FixedProperty[], tool: Too
 
   const option = code(tool.ignoreOption(properties));
   if (properties.some(({ form }) => form === "block"))
-    return `${option} (a set can only be ignored as a whole)`;
+    return `${option} (which ignores all edits to the whole set)`;
   return hasAssumedIndex(properties) ? `${option} (if it is the first such block)` : option;
 }
 

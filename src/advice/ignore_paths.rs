@@ -32,9 +32,12 @@ pub fn ignored_property(change: &ResourceChange, reviewed: &ReviewedResource, pa
         steps.pop();
     }
 
-    let is_set = |length: &usize| reviewed.is_set(&Path(steps[..*length].to_vec()));
-    let mut lists = (1..steps.len()).filter(|length| matches!(steps[*length], Step::Index(_)));
-    if has_blocks && let Some(length) = lists.find(is_set) {
+    let is_set = |length: &usize| {
+        let list = Path(steps[..*length].to_vec());
+        let is_indexed = matches!(steps.get(*length), Some(Step::Index(_)));
+        change.printed.set_paths.contains(&list) || (is_indexed && reviewed.is_set(&list))
+    };
+    if has_blocks && let Some(length) = (1..=steps.len()).find(is_set) {
         return FixedProperty::new(&steps[..length], PropertyForm::Block, None);
     }
 

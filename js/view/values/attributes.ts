@@ -41,6 +41,7 @@ export function foldedRows(
     showsAll: options.verbose,
     isNewObject: isReplaced,
     hasUnknownCause: isReplaced && resource.because.length === 0,
+    mayRecur: options.asksAboutUpdates === true,
     listsChangedSecrets: options.tool?.appliesPlan === true,
     ...folding,
   });

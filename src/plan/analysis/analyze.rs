@@ -281,7 +281,7 @@ impl ReviewedPlan {
         }
 
         let diagnosed = attributes.len().min(MAX_DIAGNOSED);
-        mark_moved_values(&reviewed.documents, &mut attributes[..diagnosed]);
+        mark_moved_values(change, &reviewed.documents, &mut attributes[..diagnosed]);
     }
 
     /// Whether a removed value refers to an object that the plan deletes. The user set it then, not the service.

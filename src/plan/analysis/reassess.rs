@@ -97,13 +97,15 @@ pub fn shared_doubt(
 }
 
 /// Diagnoses each pair of attributes of one block in which one loses the very string that the other gains.
-pub fn mark_moved_values(documents: &Documents, attributes: &mut [CausalAttribute]) {
+pub fn mark_moved_values(change: &ResourceChange, documents: &Documents, attributes: &mut [CausalAttribute]) {
     let Documents { old, new, .. } = documents;
     let lost = |attribute: &CausalAttribute| match attribute.diagnosis {
+        _ if is_hidden(change, attribute) => None,
         Diagnosis::Removed => block_and_string(old, attribute.path()),
         _ => None,
     };
     let gained = |attribute: &CausalAttribute| match attribute.diagnosis {
+        _ if is_hidden(change, attribute) => None,
         Diagnosis::Added => block_and_string(new, attribute.path()),
         // Providers store an omitted string as "".
         Diagnosis::Changed if documents.old_side().is_unset(attribute.path()) == Truth::Yes => {
@@ -124,6 +126,12 @@ pub fn mark_moved_values(documents: &Documents, attributes: &mut [CausalAttribut
     }
 }
 
+/// Equal placeholders do not show that their values are equal, and a report must not say so of two secrets.
+fn is_hidden(change: &ResourceChange, attribute: &CausalAttribute) -> bool {
+    let mut hidden = change.secrets.iter().chain(&change.printed.redacted_paths);
+    attribute.difference.class == Classification::Masked || hidden.any(|path| path.contains(attribute.path()))
+}
+
 /// The enclosing block and the value of an attribute, if the value is a string long enough to be distinctive.
 fn block_and_string(document: &Document, path: &Path) -> Option<(Option<Vec<Step>>, String)> {
     let is_member = matches!(path.0.as_slice(), [.., Step::Key(_), Step::Key(_)] | [.., Step::Index(_)]);
@@ -133,7 +141,7 @@ fn block_and_string(document: &Document, path: &Path) -> Option<(Option<Vec<Step
 
     let node = path.find(document).filter(|node| document.kind(*node) == NodeKind::String)?;
     let text = document.text(node);
-    if text.len() < MIN_NAME_LENGTH {
+    if text.len() < MIN_NAME_LENGTH || text.contains(pulumi_value::MASK) {
         return None;
     }
 

@@ -226,7 +226,9 @@ describe("Terraform", () => {
     const resource = terraform({ type: "aws_dynamodb_table", ...drifted(indexes(5), indexes(50)) });
     expect(firstCode(resource)).toContain("ignore_changes = [global_secondary_index]");
     expect(resource.fixes[0]?.cost).toContain("A set has no indexes");
-    expect(resource.fixes[1]?.text).toContain("`ignore_changes = [global_secondary_index]` (a set");
+    expect(resource.fixes[1]?.text).toContain(
+      "`ignore_changes = [global_secondary_index]` (which ignores all edits",
+    );
   });
 
   test("a read-only attribute is neither set nor ignored", () => {

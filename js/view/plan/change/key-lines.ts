@@ -14,7 +14,7 @@ import type { ChangeGroup } from "../outline/outline.js";
 import { displayName } from "../resource/labels.js";
 
 /** Whether the keys are all that a report can say: no risk, and no cause other than the keys themselves. */
-function hasOnlyKeys(resource: Resource): boolean {
+export function hasOnlyKeys(resource: Resource): boolean {
   const { action, certainty } = happensTo(resource);
   const { impact, securityChanges, because, previousAddress } = resource;
   if (action !== "update" || certainty === "possible" || previousAddress !== null) return false;

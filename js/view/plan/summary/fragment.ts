@@ -1,14 +1,16 @@
 // A fragment is normal input: one note says that it is partial. Only a gate makes that an error.
 
 import type { Diagnostic } from "../../../generated/types.js";
-import { hasAction, isPast, isRoutine } from "../../../model/actions.js";
+import { happensTo, hasAction, isPast, isRoutine } from "../../../model/actions.js";
 import { lacksValues } from "../../../model/labels.js";
 import type { PlainPlan, Resource } from "../../../model/report.js";
 import { isValuelessReplacement, rowsOf } from "../../../model/rows.js";
+import { capitalize } from "../../../text/strings.js";
 import { WITH_KEY_LISTS, WITHOUT_VALUES } from "../../../tools/index.js";
 import { isPredicted } from "../../../tools/predictions.js";
 import { namesUnreadParts } from "../../template/unread.js";
 import type { ViewOptions } from "../../types.js";
+import { hasOnlyKeys } from "../change/key-lines.js";
 
 const isFragmentError = ({ code }: Diagnostic): boolean => code === "plan-fragment";
 
@@ -59,8 +61,19 @@ export function shownDiagnostics(report: PlainPlan, options: ViewOptions = {}): 
   const notes = relevant.filter(({ code, severity }) => severity === "note" && INPUT_NOTES.includes(code));
   const [first] = INPUT_NOTES.flatMap((code) => notes.find((note) => note.code === code) ?? []);
   const omitted = new Set(notes.filter((note) => note !== first && note !== nextStep));
-  return relevant.filter((each) => !omitted.has(each));
+  const shown = relevant.filter((each) => !omitted.has(each));
+
+  // A fragment has one note, which then also says how to get the values.
+  const formatNote = all.find(isFormatNote);
+  if (formatNote === undefined || shown.includes(formatNote) || !hasBareUpdate(report)) return shown;
+  if (first === undefined) return [...shown, formatNote];
+  return shown.map((each) => (each === first ? followedBy(first, formatNote) : each));
 }
+
+const followedBy = (note: Diagnostic, { message }: Diagnostic): Diagnostic => ({
+  ...note,
+  notes: [...note.notes, `${capitalize(message)}.`],
+});
 
 const isFormatNote = ({ code }: Diagnostic): boolean => code === "plan-text";
 
@@ -69,6 +82,18 @@ export const hasNoteAsNextStep = (report: PlainPlan): boolean =>
   WITH_KEY_LISTS.includes(report.format) &&
   report.diagnostics.some(isFormatNote) &&
   report.resources.some((each) => isValuelessReplacement(each) && !isPast(each) && !isRoutine(each));
+
+/** Whether an update has neither values nor advice, so that only the note says how to go on. */
+function hasBareUpdate({ format, resources }: PlainPlan): boolean {
+  const isKeyLine = (each: Resource) => WITH_KEY_LISTS.includes(format) && hasOnlyKeys(each);
+  return resources
+    .filter((each) => happensTo(each).action === "update" && !isPast(each))
+    .some((each) => !showsValues(each) && (isKeyLine(each) || isUnexplained(each)));
+}
+
+/** An event such as a changed sensitive mark explains an update without any value. */
+const isUnexplained = (resource: Resource): boolean =>
+  resource.because.every(({ event }) => event === "value-hidden") && resource.fixes.length === 0;
 
 /** Whether the input names changes, but shows none of their values. A better format is then worth a note. */
 function isWithoutValues({ format, resources }: PlainPlan): boolean {

@@ -86,6 +86,7 @@ pub fn resource(
         printed: Printing {
             valueless_changes: facts.valueless_changes,
             redacted_paths: facts.redacted_paths,
+            set_paths: facts.set_paths,
             gaps: Gaps { omitted, ..facts.gaps },
             inexact_paths: facts.inexact_paths,
             is_redacted: facts.is_redacted || body.damage.is_some(),

@@ -32,6 +32,7 @@ pub struct DiffFacts {
     pub valueless_changes: Vec<(Path, Event)>,
     pub inexact_paths: Vec<Path>,
     pub redacted_paths: Vec<Path>,
+    pub set_paths: Vec<Path>,
     pub gaps: Gaps,
     pub sensitive_paths: Vec<Path>,
     /// Top-level attributes that are or contain unknown values.
@@ -301,6 +302,10 @@ impl SideWriter {
 
     /// Writes a list. Hidden elements become markers, so that later elements keep their indexes.
     fn list(&mut self, entries: &[DiffEntry], is_truncated: bool, mask: SideMask, trail: &Trail) {
+        if mask == BOTH && !trail.is_sealed && is_printed_as_set(entries) {
+            trail.add_to(&mut self.facts.set_paths);
+        }
+
         self.push(mask, "[");
         // The index of the next element on the old and on the new side.
         let mut indexes = [0, 0];
@@ -383,6 +388,24 @@ impl SideWriter {
 fn sides_of(entry: &DiffEntry, mask: SideMask) -> SideMask {
     let [old, new] = entry.mark.sides();
     [mask[OLD] && old, mask[NEW] && new]
+}
+
+/// Terraform prints an edited object of a set as removed and added, and one of a list as changed in place.
+fn is_printed_as_set(entries: &[DiffEntry]) -> bool {
+    let is_object =
+        |entry: &DiffEntry, mark| entry.mark == mark && matches!(entry.value, DiffValue::Object(_));
+    let has_both = |entries: &[DiffEntry]| {
+        [DiffMark::Remove, DiffMark::Add]
+            .into_iter()
+            .all(|mark| entries.iter().any(|entry| is_object(entry, mark)))
+    };
+
+    // A list of blocks is compared by index. Any other list can lose an element here and gain one there.
+    if entries.iter().any(|entry| entry.is_block) {
+        has_both(entries)
+    } else {
+        entries.windows(2).any(has_both)
+    }
 }
 
 /// `~ disk (known after apply)` stands for all blocks of its type.
