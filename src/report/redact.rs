@@ -369,7 +369,7 @@ redact_fields! {
     Counterpart: address relation fate;
     AccessHolder: name address is_new;
     Settlement: kind text source server_set;
-    Because: path event of by probable;
+    Because: path event of by probable from_state;
     Happens: action order certainty reasons;
     SuggestedOutcomes: certain likely;
     UnlistedKey: path old new;

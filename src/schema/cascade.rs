@@ -10,6 +10,7 @@ use ts_rs::TS;
 /// The cause of a resource's action: a changed property or an event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
+#[serde(rename_all = "camelCase")]
 pub struct Because {
     /// The property path; null for an event.
     pub path: Option<String>,
@@ -22,6 +23,10 @@ pub struct Because {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(test, ts(as = "Option<bool>", optional))]
     pub probable: bool,
+    /// Present if a dynamic provider compares the property with its state, and nothing shows an edit of it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub from_state: bool,
 }
 
 words! { (test)

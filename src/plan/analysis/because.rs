@@ -1,6 +1,6 @@
 //! Projects a resource's analysis onto the list of causes that a report gives.
 
-use super::analyzed::{CausalAttribute, Diagnosis};
+use super::analyzed::{CausalAttribute, Diagnosis, InputChange};
 use super::weak_evidence::is_old_only;
 use crate::model::address::{is_data_source, module_of};
 use crate::model::{ATTRIBUTES, ConfigSyntax, ProviderChange, ResourceChange};
@@ -295,7 +295,14 @@ impl ReviewedPlan {
 
     fn with_counterpart(&self, event: Event, other: ChangeId) -> Because {
         let of = Some(self.inputs.plan.changes[other].address.clone());
-        Because { path: None, event: Some(event), of, by: ChangedBy::Local, probable: false }
+        Because {
+            path: None,
+            event: Some(event),
+            of,
+            by: ChangedBy::Local,
+            probable: false,
+            from_state: false,
+        }
     }
 
     fn event(&self, index: ChangeId, event: Event) -> Because {
@@ -309,7 +316,14 @@ impl ReviewedPlan {
             _ => None,
         };
         let of = of.map(|other| self.inputs.plan.changes[other].address.clone());
-        Because { path: None, event: Some(event), of, by: ChangedBy::Local, probable: false }
+        Because {
+            path: None,
+            event: Some(event),
+            of,
+            by: ChangedBy::Local,
+            probable: false,
+            from_state: false,
+        }
     }
 
     /// Explains a valueless change by the root of its cascade, or else by `event`.
@@ -329,7 +343,8 @@ impl ReviewedPlan {
     fn attribute_causes(&self, index: ChangeId, attribute: &CausalAttribute) -> Vec<Because> {
         let roots = self.roots_behind(index, attribute);
         if roots.is_empty() {
-            return vec![self.attribute_cause(attribute, None)];
+            let from_state = is_from_state(&self.changes()[index], attribute);
+            return vec![Because { from_state, ..self.attribute_cause(attribute, None) }];
         }
         roots.into_iter().map(|root| self.attribute_cause(attribute, Some(&self.changes()[root]))).collect()
     }
@@ -358,7 +373,7 @@ impl ReviewedPlan {
             if is_whole_property { attribute.difference.property() } else { attribute.path().to_string() };
         let is_drift = event.is_none() && of.is_none() && attribute.reverts_drift;
         let by = if is_drift { ChangedBy::Remote } else { ChangedBy::Local };
-        Because { path: Some(path), event, of, by, probable: false }
+        Because { path: Some(path), event, of, by, probable: false, from_state: false }
     }
 
     /// A changing dependency with this kind of link.
@@ -402,6 +417,12 @@ fn events(change: &ResourceChange, action: Action, plan: &ReviewedPlan) -> Vec<E
         events.extend(event);
     }
     events
+}
+
+/// Text lacks the old inputs, so there another form of a value may be the state's doing.
+fn is_from_state(change: &ResourceChange, attribute: &CausalAttribute) -> bool {
+    let may_be_rewritten = change.has_unmarked_cause() && attribute.differs_in_form();
+    change.is_dynamic() && (attribute.input != InputChange::Edited || may_be_rewritten)
 }
 
 /// Whether the input lists a path as changed, or has no such list.
