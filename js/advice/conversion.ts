@@ -1,6 +1,6 @@
 // Words the fix for a type mismatch: which values to write in which type, and where.
 
-import type { ConvertedValue, EditedInput, StringDifference, TypeConversion } from "../generated/types.js";
+import type { ConvertedValue, StringDifference, TypeConversion } from "../generated/types.js";
 import type { Prose } from "../model/fix.js";
 import { groupBy } from "../text/collections.js";
 import { code, codeList, sentences } from "../text/phrases.js";
@@ -10,6 +10,7 @@ import { snippetsOf } from "./edit.js";
 import type { AdviceContext, Wording } from "./template.js";
 
 const IF_OTHERS_UNCHANGED = "If other instances are unchanged, convert only this one's value.";
+const IN_OTHER_CALLS = "Do the same in the other calls that have this mismatch.";
 const PIN_MODULE = "If you did not change that input, pin the previous version of the module.";
 const BUILDER = "the template or function that builds the string";
 
@@ -30,9 +31,10 @@ export function converting(conversion: TypeConversion, context: AdviceContext): 
 
 /** In a template, the quotes decide the type, so no conversion helps there. */
 function insideString(firstStep: string, conversion: TypeConversion, { tool }: AdviceContext): Prose {
-  const { inString, input, source, otherInstances } = conversion;
-  const step = sentences(firstStep, input === null && otherInstances === "unknown" && IF_OTHERS_UNCHANGED);
-  const origin = input === null && source !== null && `It comes from ${code(source.address)}.`;
+  const { inString, input, call, source, otherInstances } = conversion;
+  const isAtResource = input === null && call === null;
+  const step = sentences(firstStep, isAtResource && otherInstances === "unknown" && IF_OTHERS_UNCHANGED);
+  const origin = isAtResource && source !== null && `The string uses ${code(source.address)}.`;
   if (inString === "reformatted")
     return { text: `${step} Also undo any change to ${BUILDER}.`, more: origin };
 
@@ -42,9 +44,16 @@ function insideString(firstStep: string, conversion: TypeConversion, { tool }: A
 }
 
 function conversionWording(conversion: TypeConversion, context: AdviceContext): Wording {
-  const { values, input, otherInstances, snippet } = conversion;
+  const { values, input, call, otherInstances, snippet } = conversion;
   const snippets = snippet === null ? [] : snippetsOf(snippet, context);
-  if (input !== null) return { ...throughInput(conversion, input, context), snippets };
+  const place = input
+    ? `the ${code(input.name)} input of ${code(input.module)}`
+    : call && `the inputs of ${code(call.module)}`;
+  if (place) {
+    const { text, more } = throughInput(conversion, place, context);
+    return { text: sentences(text, call?.hasOthers && IN_OTHER_CALLS), more, snippets };
+  }
+
   if (otherInstances === "different")
     return {
       text: `${writeText(values)} where its value is defined, because other instances share the expression.`,
@@ -62,10 +71,9 @@ function conversionWording(conversion: TypeConversion, context: AdviceContext): 
 
 function throughInput(
   { values, isLiteral, isInCollection }: TypeConversion,
-  { module, name }: EditedInput,
+  input: string,
   { tool, target }: AdviceContext,
 ): Prose {
-  const input = `the ${code(name)} input of ${code(module)}`;
   const [value] = values;
   const isWholeInput = isLiteral && !isInCollection;
   if (isWholeInput && value) return { text: `Write ${input} as a ${typeOf(value)}${soleValueText(values)}.` };

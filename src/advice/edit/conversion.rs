@@ -5,7 +5,7 @@
 //! any other edit in it.
 
 use super::location::common_argument;
-use super::shared_mismatch::{has_unaffected_call, is_lossless_at, other_instances};
+use super::shared_mismatch::{affected_call, is_lossless_at, other_instances};
 use super::{Restoration, inner_value};
 use crate::advice::attributes::{ChangedAttributes, Selection};
 use crate::advice::situation::{
@@ -44,11 +44,12 @@ fn build_conversion(selected: &Selection, values: Vec<ConvertedValue>) -> TypeCo
         is_literal,
         is_in_collection: attributes.iter().any(|each| is_scalar(each) && each.path().0.len() > 1),
         other_instances: other_instances(changed, &paths, is_literal),
+        call: if is_literal { None } else { affected_call(changed, &paths) },
         snippet: None,
         in_string: (!selected.are_spurious()).then(|| string_difference(selected)),
         source: sole_reference(changed, &paths),
     };
-    locate_input(selected, &paths, &mut conversion);
+    locate_input(selected, &mut conversion);
     conversion.snippet = constant_edit(selected, &paths, &conversion);
     conversion
 }
@@ -131,20 +132,37 @@ fn constant_edit(selected: &Selection, paths: &[Path], conversion: &TypeConversi
 
 /// Names a module input if the caller wrote the new type there, if the module cannot be edited, or if an edit
 /// there would replace another call's resource. Otherwise the module's variable may convert whatever it gets.
-fn locate_input(selected: &Selection, paths: &[Path], conversion: &mut TypeConversion) {
-    let Some((EditSource { block, name, .. }, constant)) = common_argument(selected) else { return };
+fn locate_input(selected: &Selection, conversion: &mut TypeConversion) {
+    let Some((EditSource { block, name, .. }, constant)) = common_argument(selected) else {
+        if conversion.call.is_some() {
+            conversion.input = referenced_input(selected, &conversion.values);
+        }
+        return;
+    };
     let constant = constant.and_then(|json| json::read(json.into_bytes(), Limits::default()).ok());
     let written_by_caller = constant.filter(|constant| {
         has_new_types(selected, constant, &conversion.values) && !was_passed_before(selected, constant)
     });
 
-    let changed = selected.changed;
-    if written_by_caller.is_some() || changed.is_external() || has_unaffected_call(changed, paths) {
+    if written_by_caller.is_some() || selected.changed.is_external() || conversion.call.is_some() {
         conversion.is_literal = written_by_caller.is_some();
         conversion.is_in_collection =
             written_by_caller.is_some_and(|constant| constant.raw(constant.root()).starts_with(['{', '[']));
         conversion.input = Some(EditedInput { module: block, name });
     }
+}
+
+/// The only module input in the expression of a single value, or else the one that has the value's name.
+fn referenced_input(selected: &Selection, values: &[ConvertedValue]) -> Option<EditedInput> {
+    let [value] = values else { return None };
+    let trace = selected.changed.change.written.as_ref()?.trace(&selected.lead.path().0)?;
+    let is_fully_traced = !trace.has_untraced_inputs && trace.unset.is_empty();
+    let key = value.label.rsplit('.').next()?;
+
+    let arguments = || trace.origins.iter().map(|origin| origin.argument.as_ref());
+    let is_only = |argument: &EditSource| is_fully_traced && arguments().all(|other| other == Some(argument));
+    let found = arguments().flatten().find(|argument| argument.name == key || is_only(argument))?;
+    Some(EditedInput { module: found.block.clone(), name: found.name.clone() })
 }
 
 /// Whether a constant has every value in its new type: under the same key, or anywhere if it has none in its

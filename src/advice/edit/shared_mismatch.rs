@@ -5,7 +5,7 @@
 
 use super::location::MAX_INSTANCES;
 use crate::advice::attributes::ChangedAttributes;
-use crate::advice::situation::OtherInstances;
+use crate::advice::situation::{AffectedCall, OtherInstances};
 use crate::diff::decide::Documents;
 use crate::diff::equivalence::is_lossless_mismatch;
 use crate::model::ConfigSyntax;
@@ -14,21 +14,45 @@ use crate::plan::{ChangeId, ReviewedPlan};
 use crate::schema::Action;
 use json_diff::json::NodeKind;
 use json_diff::path::Path;
+use std::cmp::Ordering;
 
-/// Whether another call of the resource's module lacks the mismatch. Of many calls, only the actions tell.
-pub fn has_unaffected_call(changed: &ChangedAttributes, paths: &[Path]) -> bool {
+/// The call of the resource's module, if another call lacks the mismatch.
+pub fn affected_call(changed: &ChangedAttributes, paths: &[Path]) -> Option<AffectedCall> {
     let (plan, own) = (changed.plan, changed.index);
     let all = plan.instances_in_all_calls(own);
-    let mut others = all.iter().filter(|other| plan.changes()[**other].name != changed.change.name);
+    let name_of = |index: ChangeId| &plan.changes()[index].name;
+    let others = || all.iter().copied().filter(|other| name_of(*other) != name_of(own));
 
-    others.any(|other| {
-        has_milder_action(plan, own, *other)
-            || (all.len() <= MAX_INSTANCES && !is_retyped_alike(plan, own, *other, paths))
+    // Of many calls, only the actions are compared.
+    let is_unaffected = |other: ChangeId| {
+        has_milder_action(plan, own, other)
+            || (all.len() <= MAX_INSTANCES && has_other_types(plan, own, other, paths))
+    };
+    let unaffected = others().find(|other| is_unaffected(*other))?;
+    Some(AffectedCall {
+        module: outermost_own_call(name_of(own), name_of(unaffected)),
+        has_others: others().any(|other| plan.happens(other) == plan.happens(own) && !is_unaffected(other)),
     })
 }
 
 fn has_milder_action(plan: &ReviewedPlan, own: ChangeId, other: ChangeId) -> bool {
     matches!((plan.happens(own), plan.happens(other)), (_, Action::NoOp) | (Action::Replace, Action::Update))
+}
+
+/// Whether one of the other resource's values stays, or goes between other types. An edit may accompany the
+/// same mismatch, as in `"81"` to `82`.
+fn has_other_types(plan: &ReviewedPlan, own: ChangeId, other: ChangeId, paths: &[Path]) -> bool {
+    let (Some(own), Some(other)) = (plan.documents(own), plan.documents(other)) else { return false };
+    let are_strings = |values: [&str; 2]| values.map(|json| json.starts_with('"'));
+
+    let mut values = paths.iter().filter_map(|path| values_at(&own, path).zip(values_at(&other, path)));
+    values.any(|(own, [old, new])| old == new || are_strings(own) != are_strings([old, new]))
+}
+
+/// `module.a` for `module.a.module.web.x.y` beside `module.b.module.web.x.y`.
+fn outermost_own_call(own: &str, other: &str) -> String {
+    let common = own.split('.').zip(other.split('.')).take_while(|(one, other)| one == other).count();
+    own.split('.').take(common + 1).collect::<Vec<_>>().join(".")
 }
 
 pub fn other_instances(changed: &ChangedAttributes, paths: &[Path], is_literal: bool) -> OtherInstances {
@@ -64,7 +88,7 @@ fn may_omit_instances(changed: &ChangedAttributes) -> bool {
 }
 
 /// Whether every value that another instance has on both sides has the same mismatch. A document only has to
-/// gain or lose quotes alike, as its length tells.
+/// gain or lose quotes alike.
 fn is_retyped_alike(plan: &ReviewedPlan, own: ChangeId, other: ChangeId, paths: &[Path]) -> bool {
     if own == other {
         return true;
@@ -84,16 +108,23 @@ fn is_retyped_alike(plan: &ReviewedPlan, own: ChangeId, other: ChangeId, paths: 
         if is_lossless_at(&own, path) {
             return had_same_type && is_lossless_at(&other, path);
         }
-        other.old.raw(old) != other.new.raw(new) && grows(&own, path) == grows(&other, path)
+        other.old.raw(old) != other.new.raw(new)
+            && change_of_quotes(&own, path) == change_of_quotes(&other, path)
     })
 }
 
-fn grows(Documents { old, new, .. }: &Documents, path: &Path) -> bool {
-    let [before, after] = [old, new].map(|side| path.find(side).map(|node| side.raw(node).len()));
-    before < after
+/// The old and the new JSON, if both sides have a value.
+fn values_at<'d>(Documents { old, new, .. }: &'d Documents, path: &Path) -> Option<[&'d str; 2]> {
+    Some([old.raw(path.find(old)?), new.raw(path.find(new)?)])
 }
 
-pub fn is_lossless_at(Documents { old, new, .. }: &Documents, path: &Path) -> bool {
-    let (Some(before), Some(after)) = (path.find(old), path.find(new)) else { return false };
-    is_lossless_mismatch(old.raw(before), new.raw(after))
+/// Whether a string has more or fewer quotes than before.
+fn change_of_quotes(documents: &Documents, path: &Path) -> Option<Ordering> {
+    let [old, new] =
+        values_at(documents, path)?.map(|json| json.bytes().filter(|byte| b"\"'".contains(byte)).count());
+    Some(new.cmp(&old))
+}
+
+pub fn is_lossless_at(documents: &Documents, path: &Path) -> bool {
+    values_at(documents, path).is_some_and(|[old, new]| is_lossless_mismatch(old, new))
 }
