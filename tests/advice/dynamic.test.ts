@@ -79,6 +79,16 @@ test("a removed input is a real change, even if the state lacks it", () => {
   ]);
 });
 
+test("a removed secret stays hidden although the state has it in plain text", () => {
+  const plan = preview({
+    old: { size: 3, note: "[secret]" },
+    now: { size: 3 },
+    state: { size: 3, note: "blue-otter" },
+  });
+  expect(plan.resources[0]?.rows).toMatchObject([{ path: "note", kind: "delete" }]);
+  expect(JSON.stringify(plan)).not.toContain("blue-otter");
+});
+
 describe("two masks beside an edit", () => {
   const edit = { old: { ...MASKS, size: 1 }, now: { ...MASKS, size: 2 } };
 

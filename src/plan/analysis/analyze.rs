@@ -158,11 +158,12 @@ impl ReviewedPlan {
                 .and_then(value)
                 .is_some_and(|prior| value(&documents.new) == Some(prior));
             let is_unreturned = is_same_input && difference.kind == ChangeKind::Add;
-            // The state keeps a dynamic provider's old code until the next update.
+            // The state keeps a dynamic provider's old code until the next update, and a null declares an output.
             let differs_from_state = is_same_input
                 && !is_unreturned
                 && difference.really_changes() == ReallyChanges::Yes
-                && difference.property() != PROVIDER_CODE;
+                && difference.property() != PROVIDER_CODE
+                && !(change.is_dynamic() && value(&documents.new) == Some("null"));
             let reverts_drift = differs_from_state
                 || drift.as_ref().is_some_and(|drift| drift.is_reverted(&difference, &documents.new, &asked));
 

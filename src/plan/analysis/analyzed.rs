@@ -4,7 +4,7 @@ use crate::plan::id::ChangeId;
 use crate::providers::quirks::{AttributeFact, Conflict};
 use crate::report::AssessedDifference;
 use crate::schema::{ChangeKind, Classification, GroupingKeys, ReallyChanges, SecurityChange};
-use json_diff::json::Document;
+use json_diff::json::{Document, NodeKind};
 use json_diff::path::Path;
 
 #[derive(Default)]
@@ -75,9 +75,10 @@ impl CausalAttribute {
         self.difference.really_changes().is_spurious()
     }
 
-    /// Whether neither the old inputs nor the new ones have it.
+    /// Whether neither the old inputs nor the new ones have it. A null only declares an output.
     pub fn is_only_in_state(&self, new: &Document) -> bool {
-        self.input == InputChange::Unchanged && self.path().find(new).is_none()
+        self.input == InputChange::Unchanged
+            && self.path().find(new).is_none_or(|node| new.kind(node) == NodeKind::Null)
     }
 
     /// Whether both sides have a value, and a normalizer equates them.

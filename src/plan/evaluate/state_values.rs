@@ -56,8 +56,13 @@ pub fn with_removed_inputs(
         let steps = [Step::Key(name.clone())];
         let Some(node) = in_inputs.find(&steps) else { continue };
         let input = RecordedValue { state: inputs, node };
+        let is_secret = !inputs.marks_within(node).is_empty();
         match in_state.find(&steps) {
-            Some(stored) => edits.replace(stored, &input),
+            Some(stored) if is_secret || state.kind(stored) == NodeKind::Null => {
+                edits.replace(stored, &input)
+            }
+            // The provider compares this value, which may have drifted.
+            Some(_) => {}
             None => edits.insert(state.root(), name, &input),
         }
     }

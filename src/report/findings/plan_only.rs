@@ -70,7 +70,9 @@ pub fn finding(
 
     let name = path.to_string();
     let replacement_note = if *forces_replace { " Forces replacement." } else { "" };
-    let is_output = decision.options.old_is == Some(OldIs::State) && old.is_some() && new.is_none();
+    let [has_old, has_new] =
+        sides.map(|(document, node)| node.is_some_and(|node| document.kind(node) != NodeKind::Null));
+    let is_output = decision.options.old_is == Some(OldIs::State) && has_old && !has_new;
     let message = match cause {
         _ if is_output => format!("`{name}` is in the state, but is not an input."),
         Cause::WriteOnly => {

@@ -54,7 +54,8 @@ impl Inputs {
     /// The inputs that the program no longer sets. A null only declares an output.
     fn removed(&self, builder: &PlanBuilder) -> Vec<String> {
         let set = self.old.iter().filter(|(_, span)| !builder.is_null(**span));
-        set.map(|(name, _)| name).filter(|name| !self.new.contains_key(*name)).cloned().collect()
+        let is_unset = |name: &&String| self.new.get(*name).is_none_or(|span| builder.is_null(*span));
+        set.map(|(name, _)| name).filter(is_unset).cloned().collect()
     }
 
     /// Converts a top-level property name to a path. Some providers report paths instead.
