@@ -83,20 +83,29 @@ struct PrintedSides {
     syntax: Syntax,
 }
 
+/// What follows each `DIFF`. In a pipe, Pulumi prints each line as progress, and again under `Diagnostics:`.
+/// The last copy stays, because the last value of a key wins.
+fn distinct_diff_lines(text: &str) -> Vec<&str> {
+    let mut seen = BTreeSet::new();
+    let mut lines = Vec::new();
+    for line in text.rsplit(['\n', '\r']) {
+        let Some((_, rest)) = line.split_once("DIFF ") else { continue };
+        if seen.insert(rest.trim_end()) {
+            lines.push(rest);
+        }
+    }
+    lines.reverse();
+    lines
+}
+
 /// Parses one line per key: `DIFF key: old='3' (str) new=3 (int)`.
 fn diff_lines(text: &str) -> Option<PrintedSides> {
     let (mut old, mut new) = (Vec::new(), Vec::new());
     let mut unread = 0;
     // The old values count as state only if every line also prints a new value.
     let mut is_state = true;
-    // In a pipe, Pulumi prints each line as progress, and again under `Diagnostics:`.
-    let mut seen = BTreeSet::new();
 
-    for line in text.split(['\n', '\r']) {
-        let Some((_, rest)) = line.split_once("DIFF ") else { continue };
-        if !seen.insert(rest.trim_end()) {
-            continue;
-        }
+    for rest in distinct_diff_lines(text) {
         match values(rest) {
             Some((key, before, after)) => {
                 is_state &= after.is_some();
