@@ -122,9 +122,12 @@ const skipping = (outputs: FixedProperty[]): Prose => ({
 });
 
 const reviewing = (settings: FixedProperty[]): Prose => ({
-  reading: `Only the state has ${namesIn(settings)}, which may affect security, and may have been set by hand.`,
-  text: `If ${settings.length > 1 ? "they" : "it"} should stay, add ${it(settings)} to the inputs.`,
-  more: REVERTS_DRIFT,
+  reading: `Only the state has ${namesIn(settings)}, which may affect security.`,
+  text: `Check who set ${it(settings)}.`,
+  more: sentences(
+    "If the provider did, its `diff` mistakes an output for an input.",
+    `Otherwise, applying reverts this drift, unless you add ${it(settings)} to the inputs.`,
+  ),
 });
 
 const comparing = (equal: FixedProperty[]): Prose => ({

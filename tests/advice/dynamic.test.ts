@@ -40,6 +40,10 @@ describe("a forcing key that only the state has", () => {
     ["allowed_cidr", "any"],
     ["source", "0.0.0.0/0"],
     ["isPublic", true],
+    ["security_groups", ["sg-1"]],
+    ["ssh_keys", ["laptop"]],
+    ["verify_ssl", false],
+    ["admins", ["ops"]],
     ["network", { rules: [{ from: "10.0.0.0/8" }] }],
     ["storage", { options: { encrypted: false } }],
   ])("is not skipped if it may affect security: %s", (key, value) => {

@@ -72,7 +72,7 @@ pub fn own_diff(changed: &ChangedAttributes) -> Option<Advice> {
         other_mismatches: other_mismatches(changed),
         rivals: properties_at(rivals.map(|each| &each.path)),
         has_code: having(DiffFault::Code).next().is_some(),
-        has_secret: having(DiffFault::Unreturned).any(|each| !each.is_spurious()),
+        has_secret: having(DiffFault::Unreturned).any(|each| each.input == InputChange::Masked),
         is_equivalent: having(DiffFault::Rewritten).all(|each| each.is_spurious()),
         may_be_edited: is_text,
         conversion: workaround.as_ref().and_then(conversion),

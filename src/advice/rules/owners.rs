@@ -2,7 +2,7 @@
 
 use crate::advice::attributes::ChangedAttributes;
 use crate::advice::situation::{Advice, Situation};
-use crate::plan::{CausalAttribute, Diagnosis};
+use crate::plan::{CausalAttribute, Diagnosis, InputChange};
 use crate::schema::Action;
 use json_diff::path::Step;
 
@@ -36,7 +36,7 @@ pub fn unreturned(changed: &ChangedAttributes) -> Option<Advice> {
     }
 
     let selected = changed.select(&|_| true)?;
-    let has_secret = !selected.are_spurious();
+    let has_secret = selected.attributes.iter().any(|each| each.input == InputChange::Masked);
     let situation = Situation::Unreturned { properties: selected.properties(), has_secret };
     Some(selected.fix(situation, !has_secret).recurring())
 }

@@ -235,10 +235,7 @@ impl Diagnoser<'_> {
     }
 
     fn suggests_security(&self, key: String) -> bool {
-        let name = fold_name(&key);
-        ATTRIBUTES.means_access(&name)
-            || ATTRIBUTES.is_exposure(&name)
-            || ATTRIBUTES.is_safeguard(&name)
+        ATTRIBUTES.may_concern_security(&fold_name(&key))
             || self.knowledge.security_sensitive(&Path(vec![Step::Key(key)])).is_some()
     }
 
