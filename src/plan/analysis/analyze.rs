@@ -29,7 +29,7 @@ use super::diagnosis::Diagnoser;
 use super::drift::Drift;
 use super::grouping::grouping_keys;
 use super::reassess::{is_generated, mark_moved_values, shared_doubt};
-use super::weak_evidence::{drop_unproven_changes, drop_weak_causes};
+use super::weak_evidence::{drop_unproven_changes, drop_weak_causes, is_replaced_by_option};
 use crate::diff::decide::limits;
 use crate::explain::Assessment;
 use crate::model::engine_keys::PROVIDER_CODE;
@@ -89,7 +89,8 @@ impl ReviewedPlan {
         let mut differences = reviewed.assess_differences();
         let causal = causal_differences(change, self.happens(index), reviewed, &differences);
         let mut attributes = self.with_evidence(index, reviewed, causal);
-        let has_weak_cause = drop_weak_causes(change, &reviewed.documents, &mut attributes);
+        let has_weak_cause = drop_weak_causes(change, &reviewed.documents, &mut attributes)
+            || is_replaced_by_option(change, &reviewed.documents, &differences);
         self.find_sources(index, reviewed, &mut attributes);
         if change.section == Section::Planned && !self.has_happened(change) && self.is_modified(index) {
             self.diagnose(index, reviewed, &mut attributes);

@@ -23,7 +23,7 @@ pub struct ResourceAnalysis {
     pub attributes: Vec<CausalAttribute>,
     pub grouping: Option<GroupingKeys>,
     pub security: SecurityReview,
-    /// Whether a difference that is not among `attributes` may be the cause after all.
+    /// Whether something that is not among `attributes` may be the cause after all.
     pub has_weak_cause: bool,
 }
 

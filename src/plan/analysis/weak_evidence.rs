@@ -9,6 +9,7 @@ use super::analyzed::{CausalAttribute, InputChange};
 use crate::diff::decide::Documents;
 use crate::model::ResourceChange;
 use crate::model::engine_keys::PROVIDER_CODE;
+use crate::plan::values::auto_names::is_regenerated_name;
 use crate::report::AssessedDifference;
 use crate::schema::{ChangeKind, Classification, SecurityChange};
 
@@ -27,6 +28,16 @@ pub fn is_uncompared(
     let [old, new] =
         [&documents.old, &documents.new].map(|side| difference.path.find(side).map(|node| side.raw(node)));
     old == new
+}
+
+/// Whether a step regenerates a name, but names no forcing key. Only an option, such as a trigger, does that.
+pub fn is_replaced_by_option(
+    change: &ResourceChange,
+    documents: &Documents,
+    differences: &[AssessedDifference],
+) -> bool {
+    let names_no_key = change.replace_paths.is_empty() && !change.has_elided_values();
+    names_no_key && differences.iter().any(|each| is_regenerated_name(change, documents, &each.path))
 }
 
 /// Drops the weak causes. Returns whether there were any, because one may be a real change.

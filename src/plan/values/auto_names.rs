@@ -33,7 +33,7 @@ pub fn is_regenerated_name(change: &ResourceChange, documents: &Documents, path:
 pub fn overrides_generated_name(change: &ResourceChange, documents: &Documents, path: &Path) -> Truth {
     let was_generated = is_generated(change, &documents.old, path);
     let is_overridden = was_generated > is_generated(change, &documents.new, path)
-        && is_own_name(change, &documents.old, path)
+        && (was_generated == Truth::Yes || is_own_name(change, &documents.old, path))
         && path.find(&documents.new).is_some();
     was_generated.min(is_overridden.into())
 }
@@ -50,12 +50,16 @@ pub fn is_generated(change: &ResourceChange, side: &Document, path: &Path) -> Tr
         return Truth::Yes;
     }
 
-    let has_form = has_generated_form(&text, &(change.tool.parse_address)(&change.address).name);
+    let name = (change.tool.parse_address)(&change.address).name;
+    let has_form = has_generated_form(&text, &name);
     if resource.has(DEFAULTS) {
         let is_listed = resource.texts(DEFAULTS).contains(&path.first_name());
         return Truth::from(is_listed && (has_form || is_own_name(change, side, path)));
     }
-    if has_form { Truth::Maybe } else { Truth::No }
+
+    // An underscore before the suffix is more likely the program's, as in a database name with a commit.
+    let has_default_form = has_form && !text[name.len()..].starts_with('_');
+    if has_default_form { Truth::Maybe } else { Truth::No }
 }
 
 /// Pulumi generates no name for a dynamic resource, and annotates each Kubernetes object that it names. Text
