@@ -11,6 +11,7 @@ pub mod drift;
 pub mod generated_names;
 pub mod grouping;
 mod latest_values;
+mod listed_outputs;
 mod parents;
 pub mod permissions;
 mod policy;

@@ -38,15 +38,12 @@ pub fn evaluate(facts: &TypeFacts, root: &Path, old: &[Cursor], new: &[Cursor]) 
     evaluator.results
 }
 
-/// The changed attributes of a resource whose condition does not hold, and that nothing else makes forcing.
-pub fn updated_in_place(facts: &TypeFacts, [old, new]: [Cursor; 2]) -> Vec<Path> {
+/// The changed attributes of a resource whose condition has this result, and that nothing else makes forcing.
+pub fn conditional_paths(facts: &TypeFacts, [old, new]: [Cursor; 2], result: ConditionResult) -> Vec<Path> {
     let is_plain = |attribute: &Attribute| !attribute.is(Trait::Forcing) && attribute.children.is_none();
     let conditions = evaluate(facts, &Path::default(), &[old], &[new]).into_iter();
-    let unmet = conditions.filter(|condition| condition.result == ConditionResult::Update);
-    unmet
-        .map(|condition| condition.path)
-        .filter(|path| facts.root.along(path).flatten().all(is_plain))
-        .collect()
+    let paths = conditions.filter(|condition| condition.result == result).map(|condition| condition.path);
+    paths.filter(|path| facts.root.along(path).flatten().all(is_plain)).collect()
 }
 
 /// An attribute with its old and new value.

@@ -19,7 +19,7 @@ mod table;
 
 pub use applied::AppliedFacts;
 pub use cache::combined_rules;
-pub use conditions::updated_in_place;
+pub use conditions::{ConditionResult, conditional_paths};
 pub use conversion::{Mistyped, converted_type};
 pub use ecs::has_awsvpc_mode;
 pub use inferred_type::{UnsettledKeys, fitting_types, with_fitting_secrets, with_inferred_types};

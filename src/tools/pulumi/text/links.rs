@@ -53,7 +53,11 @@ impl LinkedStep {
 
         let (main, id) = (group.main(), group.0.iter().find_map(|step| step.id));
         let is_own_id = |value: &UnknownValue| value.is_own_id(main.r#type, id);
-        let lists_outputs = main.action() == Some(Action::Replace) && unknowns.iter().any(is_own_id);
+        // Outside the dynamic bridge, a lone `clusterId` is an input.
+        let may_list_outputs = main.r#type.contains(":index")
+            || unknowns.iter().any(|value| ATTRIBUTES.identities.contains(&value.property));
+        let lists_outputs =
+            main.action() == Some(Action::Replace) && may_list_outputs && unknowns.iter().any(is_own_id);
         if lists_outputs {
             unknowns.retain(|value| !is_own_id(value) && !ATTRIBUTES.identities.contains(&value.property));
         }

@@ -1,0 +1,61 @@
+//! Tells the causes from the outputs in the text of a Pulumi replacement that has no detailed diff.
+//!
+//! ```text
+//! ~ arn             : "arn:a" => [unknown]   computed, so every replacement has this line
+//! - domain          : ""                     unset, and only the state had it
+//! ~ storageEncrypted: false => true          the cause
+//! ```
+
+use crate::model::ResourceChange;
+use crate::providers::facts::{ConditionResult, TypeFacts, conditional_paths};
+use crate::report::{AssessedDifference, ReviewedResource};
+use crate::schema::{ChangeKind, Classification};
+use crate::syntax::cursor::Cursor;
+use json_diff::pulumi_value::MASK;
+
+pub fn drop_listed_outputs(
+    change: &ResourceChange,
+    reviewed: &ReviewedResource,
+    differences: &mut Vec<AssessedDifference>,
+) {
+    let Some(facts) = reviewed.type_facts.as_deref().filter(|facts| facts.is_bridged) else { return };
+    let can_force = |each: &AssessedDifference| facts.can_force(&each.path) == Some(true);
+    let has_forcing_unknown =
+        differences.iter().any(|each| each.class == Classification::Unknown && can_force(each));
+
+    // Such text has the unchanged values too, which conditions read.
+    let sides = [&reviewed.documents.old, &reviewed.documents.new].map(|side| Cursor::root(side));
+    let in_place = conditional_paths(facts, sides, ConditionResult::Update);
+    differences
+        .retain(|each| !in_place.contains(&each.path) && !may_be_output(change, facts, sides[0], each));
+
+    // An unknown `subnetId` may be an input after all. An edit that only may force is no likelier a cause.
+    let undecided = conditional_paths(facts, sides, ConditionResult::Unknown);
+    let has_likely_cause = differences.iter().any(|each| can_force(each) && !undecided.contains(&each.path));
+    if has_forcing_unknown && !has_likely_cause {
+        differences.retain(|each| !undecided.contains(&each.path));
+    }
+}
+
+/// Whether a line of text that lists outputs would appear in any replacement, according to the facts.
+fn may_be_output(
+    change: &ResourceChange,
+    facts: &TypeFacts,
+    old: Cursor,
+    difference: &AssessedDifference,
+) -> bool {
+    let (path, property) = (&difference.path, difference.property());
+    let is_computed = facts.is_computed(path) || !facts.has_attribute(&property);
+
+    if difference.class == Classification::Unknown {
+        let is_linked = change.dependencies.iter().any(|used| used.property.as_ref() == Some(&property));
+        // Without a prefix, Pulumi names the object itself, so an unknown name comes from the program.
+        let is_named = property == "name" && old.get("namePrefix").is_none_or(Cursor::is_zero);
+        return is_computed && !is_linked && !is_named;
+    }
+
+    // The state has `""`, `false` or `0` for an unset argument, also behind a mask.
+    let was_unset = facts.has_zero_values
+        && old.get(&property).is_some_and(|old| old.is_zero() || old.str().as_deref() == Some(MASK));
+    difference.kind == ChangeKind::Delete && path.0.len() == 1 && (is_computed || was_unset)
+}
