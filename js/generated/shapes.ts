@@ -9,7 +9,7 @@ export const SHAPES = {
   AlignedElements: { old: "number | null", new: "number | null", matchedBy: "Array<string>" },
   AttributeOrigin: "enum",
   AttributeValue: { path: "string", value: "ShownValue", origin: "AttributeOrigin" },
-  Because: { path: "string | null", event: "Event | null", of: "string | null", by: "ChangedBy", probable: "boolean | undefined" },
+  Because: { path: "string | null", event: "Event | null", of: "string | null", by: "ChangedBy", probable: "boolean | undefined", fromState: "boolean | undefined" },
   CallEnd: "enum",
   CanonicalValues: { old: "string | null", new: "string | null" },
   Cause: "enum",
