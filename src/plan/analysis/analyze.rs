@@ -253,6 +253,7 @@ impl ReviewedPlan {
         let change = &self.changes()[index];
         let has_other_pending = self.has_other_pending(index);
         let diagnoser = Diagnoser { change, reviewed, knowledge: reviewed.knowledge(), has_other_pending };
+        let dynamic_inputs = if change.is_dynamic() { self.prior_inputs(index) } else { None };
 
         // Caches the search for each property.
         let mut owners: Vec<(String, Option<OtherOwner>)> = Vec::new();
@@ -267,7 +268,7 @@ impl ReviewedPlan {
             };
             attribute.is_security_setting =
                 diagnoser.is_security_setting(attribute.path(), attribute.diagnosis);
-            if change.is_dynamic() && attribute.is_only_in_state(&reviewed.documents.new) {
+            if dynamic_inputs.as_ref().is_some_and(|prior| may_be_set_by_hand(attribute, prior, reviewed)) {
                 attribute.is_security_setting |= diagnoser.may_hold_security_setting(attribute.path());
             }
             attribute.may_be_unedited = diagnoser.may_be_unedited(&attribute.difference, attribute.diagnosis)
@@ -331,6 +332,13 @@ impl ReviewedPlan {
 
 fn raw_at<'d>(document: &'d Document, path: &Path) -> Option<&'d str> {
     path.find(document).map(|node| document.raw(node))
+}
+
+/// Whether the step reverts or removes a value of the state that is not the previous input.
+fn may_be_set_by_hand(attribute: &CausalAttribute, prior: &Document, reviewed: &ReviewedResource) -> bool {
+    let value = |document| raw_at(document, attribute.path());
+    let is_removed = matches!(value(&reviewed.documents.new), None | Some("null"));
+    attribute.reverts_drift || (is_removed && value(prior) != value(&reviewed.documents.old))
 }
 
 /// An index may refer to the state, so the whole list must look the same.
