@@ -77,7 +77,7 @@ test("a removed input is a real change, even if the state lacks it", () => {
     state: { size: "3" },
   });
   expect(resource.reallyChanges).toBe("yes");
-  expect(resource.rows.map(({ path, kind }) => `${kind} ${path}`).sort()).toEqual([
+  expect(resource.rows?.map(({ path, kind }) => `${kind} ${path}`).sort()).toEqual([
     "delete note",
     "update size",
   ]);
@@ -100,7 +100,7 @@ describe("two masks beside an edit", () => {
     const { because, securityChanges, rows } = resourceOf(edit);
     expect(because.map(({ path }) => path)).toEqual(["size"]);
     expect(securityChanges).toEqual([]);
-    expect(rows.filter(({ mark }) => mark === "not-comparable").map(({ path }) => path)).toEqual(
+    expect(rows?.filter(({ mark }) => mark === "not-comparable").map(({ path }) => path)).toEqual(
       Object.keys(MASKS),
     );
   });
