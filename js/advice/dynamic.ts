@@ -58,10 +58,13 @@ export const DYNAMIC_VARIANTS: Partial<Templates> = {
     ...VALUES.Drift(situation, context),
     more: `If the service sets the value, allow for that in ${DIFF}: ignoring changes only restores the old input.`,
   }),
-  ReadsEmpty: ({ properties }) => ({
+  ReadsEmpty: ({ properties }, { target }) => ({
     reading: `The state holds ${namesIn(properties)} as empty.`,
     text: "If the object has the value, return it from the provider's `create`, `update` and `read` methods.",
-    more: REVERTS_DRIFT,
+    more: sentences(
+      REVERTS_DRIFT,
+      target.action === "replace" && `To keep the resource while the state lacks the value, ${UPDATE_ONCE}.`,
+    ),
   }),
   SecurityAdded: (situation, context) => ({ ...REVIEWS.SecurityAdded(situation, context), more: false }),
   SecretChanged: (situation, context) => ({
@@ -111,6 +114,7 @@ function workaroundText({ conversion, edit }: OwnDiff, context: AdviceContext): 
 const returning = (properties: FixedProperty[], hasSecret: boolean, { target }: AdviceContext): Prose => ({
   text: `Return ${namesIn(properties)} from the provider's \`create\` and \`update\` methods.`,
   more: sentences(
+    `Keep ${it(properties)} in \`read\` too.`,
     target.action === "replace" && `While the state lacks ${it(properties)}, ${UPDATE_ONCE}.`,
     hasSecret && HIDES_ROTATION,
   ),
