@@ -1,0 +1,44 @@
+"""Declares the resources of spec.json with the manual's provider."""
+
+import json
+from pathlib import Path
+from typing import Any
+
+import pulumi
+from pulumi.dynamic import Resource
+
+from provider import TopicProvider
+
+
+class Topic(Resource):
+    pass
+
+
+class WithToken(TopicProvider):
+    def __init__(self, token: str) -> None:
+        self.token = token
+
+    def delete(self, id_: str, props: dict[str, Any]) -> None:
+        TopicProvider.delete(self, f"{id_}?{self.token}", props)
+
+
+def expanded(value: Any) -> Any:
+    """Expand a string such as `secret:x` to the value that JSON cannot hold."""
+    kind, _, text = str(value).partition(":")
+    if kind == "secret":
+        return pulumi.Output.secret(text)
+    if kind == "resource":
+        return topics[text]
+    return value
+
+
+spec = json.loads(Path("spec.json").read_text())
+topics: dict[str, Topic] = {}
+
+for name, resource in spec["resources"].items():
+    props = {key: expanded(value) for key, value in resource["inputs"].items()}
+    given = resource.get("options", {})
+    options = pulumi.ResourceOptions(
+        ignore_changes=given.get("ignoreChanges"), replace_on_changes=given.get("replaceOnChanges")
+    )
+    topics[name] = Topic(WithToken(spec["token"]), name, props, options)
