@@ -103,8 +103,8 @@ function normalizing(situation: OwnDiff, context: AdviceContext): Prose {
 }
 
 /** Without a snippet, so that the workaround does not look like the fix. */
-function workaroundText({ conversion, edit }: OwnDiff, context: AdviceContext): string {
-  if (conversion !== null && conversion.inString === null) return writeText(conversion.values);
+function workaroundText({ converted, edit }: OwnDiff, context: AdviceContext): string {
+  if (converted.length > 0) return writeText(converted);
   if (edit === null) return "";
 
   const plain: AdviceContext = { ...context, tool: { ...context.tool, assign: () => [] } };

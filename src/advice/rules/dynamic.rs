@@ -58,6 +58,7 @@ pub fn own_diff(changed: &ChangedAttributes) -> Option<Advice> {
     let workaround = editable(changed)
         .and_then(|all| all.narrowed(&|each| fault(each).is_some()))
         .filter(|all| all.attributes.len() == rewritten && selected.attributes.len() == rewritten);
+    let conversion = workaround.as_ref().and_then(conversion).filter(|each| each.in_string.is_none());
 
     let analysis = changed.plan.analysis(changed.index);
     // An update names no key.
@@ -75,7 +76,7 @@ pub fn own_diff(changed: &ChangedAttributes) -> Option<Advice> {
         has_secret: having(DiffFault::Unreturned).any(|each| each.input == InputChange::Masked),
         is_equivalent: having(DiffFault::Rewritten).all(|each| each.is_spurious()),
         may_be_edited: is_text,
-        conversion: workaround.as_ref().and_then(conversion),
+        converted: conversion.map(|each| each.values).unwrap_or_default(),
         edit: workaround.as_ref().map(restore),
     };
     let may_be_drift = having(DiffFault::SecurityOutput).next().is_some();

@@ -59,7 +59,7 @@ pub fn with_removed_inputs(
         let is_secret = !inputs.marks_within(node).is_empty();
         match in_state.find(&steps) {
             Some(stored) if is_secret || state.kind(stored) == NodeKind::Null => {
-                edits.replace(stored, &input)
+                edits.replace(stored, &input);
             }
             // The provider compares this value, which may have drifted.
             Some(_) => {}
