@@ -8,6 +8,7 @@ use crate::providers::quirks::short_type;
 use crate::schema::Action;
 use crate::tools::pulumi::step::StepRole;
 use indexmap::IndexMap;
+use json_diff::sort::Gather;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
@@ -168,10 +169,16 @@ fn awaiting_deletion<'t>(blocks: &[TextStep<'t>]) -> IndexMap<&'t str, &'t str> 
 }
 
 fn group_rows<'r, 't>(rows: &'r [TextStep<'t>]) -> Vec<StepGroup<'r, 't>> {
-    group_by(rows, |index, row| GroupKey {
-        r#type: row.r#type,
-        urn_or_name: row.urn.unwrap_or(row.name),
-        ordinal: if row.is_table_row { index } else { usize::from(row.op == "delete") },
+    let name_of = |row: &TextStep<'t>| (row.r#type, row.urn.unwrap_or(row.name));
+    let [updated, replaced] = [Action::Update, Action::Replace].map(|action| -> BTreeSet<_> {
+        rows.iter().filter(|row| row.action() == Some(action)).map(name_of).gather()
+    });
+
+    group_by(rows, |index, row| {
+        let name @ (r#type, urn_or_name) = name_of(row);
+        let is_leftover = row.role() == StepRole::Old && updated.contains(&name) && !replaced.contains(&name);
+        let ordinal = if row.is_table_row { index } else { usize::from(row.op == "delete" || is_leftover) };
+        GroupKey { r#type, urn_or_name, ordinal }
     })
 }
 

@@ -69,15 +69,22 @@ pub fn merge<'r, 't>(groups: &mut Vec<StepGroup<'r, 't>>, applied: Vec<StepGroup
     for group in applied {
         // Under different parents, two resources can have one name.
         let candidates = unmatched.entry(name_of(group.main())).or_default();
-        let has_same_action = |index: &usize| groups[*index].main().action() == group.main().action();
-        let is_modified = |step: &TextStep| !matches!(step.op, "create" | "delete" | "discard");
-        let can_grow = |index: &usize| is_modified(groups[*index].main()) && is_modified(group.main());
+        let outcome = |step: &TextStep| (step.action(), step.is_retained);
+        let has_same_action = |index: &usize| outcome(groups[*index].main()) == outcome(group.main());
+        let can_grow = |index: &usize| may_modify_same_object([groups[*index].main(), group.main()]);
 
         match candidates.iter().position(has_same_action).or_else(|| candidates.iter().position(can_grow)) {
             Some(position) => groups[candidates.remove(position)].0.extend(group.0),
             None => groups.push(group),
         }
     }
+}
+
+/// An update can become a replacement, and the reverse. Beside an update, an old object is a leftover.
+fn may_modify_same_object(steps: [&TextStep; 2]) -> bool {
+    let has_leftover =
+        steps.iter().any(|step| step.role() == StepRole::Old) && steps.iter().any(|step| step.op == "update");
+    !has_leftover && steps.iter().all(|step| !matches!(step.op, "create" | "delete" | "discard"))
 }
 
 fn name_of<'t>(step: &TextStep<'t>) -> (String, &'t str) {
