@@ -15,6 +15,7 @@ use crate::diff::decide::Documents;
 use crate::diff::equivalence::is_lossless_mismatch;
 use crate::plan::CausalAttribute;
 use crate::schema::{Cause, ChangedBy, DiffRow, EditSource, ReallyChanges};
+use crate::syntax::cursor::Cursor;
 use json_diff::json::{self, Document, Limits};
 use json_diff::path::Path;
 
@@ -50,6 +51,9 @@ fn build_conversion(selected: &Selection, values: Vec<ConvertedValue>) -> TypeCo
         source: sole_reference(changed, &paths),
     };
     locate_input(selected, &mut conversion);
+    if is_input_shared(&conversion) {
+        (conversion.input, conversion.is_literal) = (None, false);
+    }
     conversion.snippet = constant_edit(selected, &paths, &conversion);
     conversion
 }
@@ -152,16 +156,27 @@ fn locate_input(selected: &Selection, conversion: &mut TypeConversion) {
     }
 }
 
+/// Whether the input is set inside a module that the unaffected call uses too.
+fn is_input_shared(TypeConversion { input, call, .. }: &TypeConversion) -> bool {
+    let (Some(input), Some(call)) = (input, call) else { return false };
+    input.module.strip_prefix(&call.module).is_some_and(|inner| inner.starts_with('.'))
+}
+
 /// The only module input in the expression of a single value, or else the one that has the value's name.
 fn referenced_input(selected: &Selection, values: &[ConvertedValue]) -> Option<EditedInput> {
     let [value] = values else { return None };
     let trace = selected.changed.change.written.as_ref()?.trace(&selected.lead.path().0)?;
     let is_fully_traced = !trace.has_untraced_inputs && trace.unset.is_empty();
     let key = value.label.rsplit('.').next()?;
+    let attribute =
+        Cursor::root(&selected.changed.reviewed.documents.new).get(&selected.lead.path().first_name())?;
+    let is_unique_key = attribute.json().matches(key).count() <= 1;
 
     let arguments = || trace.origins.iter().map(|origin| origin.argument.as_ref());
     let is_only = |argument: &EditSource| is_fully_traced && arguments().all(|other| other == Some(argument));
-    let found = arguments().flatten().find(|argument| argument.name == key || is_only(argument))?;
+    let found = arguments()
+        .flatten()
+        .find(|argument| (is_unique_key && argument.name == key) || is_only(argument))?;
     Some(EditedInput { module: found.block.clone(), name: found.name.clone() })
 }
 
