@@ -31,6 +31,7 @@ use super::grouping::grouping_keys;
 use super::reassess::{is_generated, mark_moved_values, shared_doubt};
 use super::weak_evidence::{drop_unproven_changes, drop_weak_causes, is_replaced_by_option};
 use crate::diff::decide::limits;
+use crate::diff::equivalence::is_lossless_mismatch;
 use crate::explain::Assessment;
 use crate::model::engine_keys::PROVIDER_CODE;
 use crate::model::{ATTRIBUTES, ChangeValues, Dependency, ResourceChange, Section, SideSpans};
@@ -268,7 +269,10 @@ impl ReviewedPlan {
             };
             attribute.is_security_setting =
                 diagnoser.is_security_setting(attribute.path(), attribute.diagnosis);
-            if dynamic_inputs.as_ref().is_some_and(|prior| may_be_set_by_hand(attribute, prior, reviewed)) {
+            if dynamic_inputs
+                .as_ref()
+                .is_some_and(|prior| may_be_set_by_hand(attribute.path(), prior, &reviewed.documents.old))
+            {
                 attribute.is_security_setting |= diagnoser.may_hold_security_setting(attribute.path());
             }
             attribute.may_be_unedited = diagnoser.may_be_unedited(&attribute.difference, attribute.diagnosis)
@@ -334,11 +338,10 @@ fn raw_at<'d>(document: &'d Document, path: &Path) -> Option<&'d str> {
     path.find(document).map(|node| document.raw(node))
 }
 
-/// Whether the step reverts or removes a value of the state that is not the previous input.
-fn may_be_set_by_hand(attribute: &CausalAttribute, prior: &Document, reviewed: &ReviewedResource) -> bool {
-    let value = |document| raw_at(document, attribute.path());
-    let is_removed = matches!(value(&reviewed.documents.new), None | Some("null"));
-    attribute.reverts_drift || (is_removed && value(prior) != value(&reviewed.documents.old))
+/// Whether the state has a value that is not the previous input.
+fn may_be_set_by_hand(path: &Path, prior: &Document, state: &Document) -> bool {
+    let Some(stored) = raw_at(state, path) else { return false };
+    raw_at(prior, path).is_none_or(|input| input != stored && !is_lossless_mismatch(input, stored))
 }
 
 /// An index may refer to the state, so the whole list must look the same.
