@@ -9,11 +9,13 @@
 //! A value that a report redacts, even in part or on one side only, becomes Pulumi's mask. Two masks are not
 //! comparable, whereas two partly redacted strings would pass for equal.
 
+use crate::diff::decide::Documents;
 use crate::model::engine_keys::is_engine_key_in_state;
 use crate::model::{ChangeValues, ResourceChange, SideSpans};
 use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
 use crate::plan::values::attribute_values::{MAX_DEPTH, values_of_side};
+use crate::providers::quirks::fold_name;
 use crate::report::{Redact, ReviewedResource, redact_fields};
 use crate::schema::Classification;
 use crate::syntax::cursor::Cursor;
@@ -21,6 +23,7 @@ use indexmap::IndexMap;
 use json_diff::json::{self, Document, NodeId};
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value::MASK;
+use json_diff::sort::Gather;
 use serde::Serialize;
 use std::collections::BTreeSet;
 
@@ -61,6 +64,7 @@ impl ReviewedPlan {
         masks.add_values(change, &reported);
         masks.add_values(change, &reviewed);
         masks.add_differences(&reviewed);
+        masks.add_echoes(&reviewed.documents);
 
         let forcing = change.replace_paths.iter().filter(|path| holds_other_value(&reviewed, path));
         Some(DiffArguments {
@@ -126,6 +130,21 @@ impl Masks {
                     // A rule has decoded a string somewhere in this property.
                     self.paths.insert(Path(vec![Step::Key(context.property())]).to_string());
                 }
+            }
+        }
+    }
+
+    /// Adds the state's values that have a secret input's name, at any depth and in any spelling. A provider may
+    /// store the service's response, and Pulumi masks only the output of exactly that name.
+    fn add_echoes(&mut self, Documents { old, new, .. }: &Documents) {
+        let inputs = Cursor::root(new).members().map(|(key, _)| key).filter(|key| !is_bookkeeping(key));
+        let secrets =
+            inputs.filter(|key| self.paths.contains(&Path(vec![Step::Key(key.clone())]).to_string()));
+        let names: BTreeSet<String> = secrets.map(|key| fold_name(&key)).gather();
+
+        for (key, value) in old.descendants(old.root()).flat_map(|node| Cursor::at(old, node).members()) {
+            if names.contains(&fold_name(&key)) {
+                self.starts.insert(value.span().start);
             }
         }
     }

@@ -47,6 +47,15 @@ test("a removed input is as the state has it", () => {
   expect(opened(step).old).toEqual({ a: "1", pin: MASK });
 });
 
+test("a stored response does not reveal a secret input", () => {
+  const state = { myVal: MASK, my_val: SECRET, response: [{ MyVal: SECRET, size: 1 }] };
+  expect(opened({ state, inputs: { myVal: MASK } }).old).toEqual({
+    myVal: MASK,
+    my_val: MASK,
+    response: [{ MyVal: MASK, size: 1 }],
+  });
+});
+
 test("a forcing input is immutable only if the state holds another value", () => {
   const state = { size: "3", zones: ["b", "a"], equal: [1], output: 1, empty: null, pin: MASK, ttl: "1" };
   const inputs = { size: 3, zones: ["a", "b"], equal: [1], unreturned: 1, empty: 1, pin: MASK, ttl: 1 };
