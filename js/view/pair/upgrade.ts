@@ -18,12 +18,11 @@ export const isRecreatedHook = (conclusion: Conclusion): boolean =>
 /** Whether the API server rejects an object of a stream, under Helm as under kubectl. */
 export function stopsUpgrade(conclusion: Conclusion): boolean {
   if (!isStreamObject(conclusion)) return false;
-  return conclusion.expected.verdict === "rejected" || updatesImmutableField(conclusion);
+  if (conclusion.expected.verdict === "rejected") return true;
+  return updatesImmutableField(conclusion) && !hasReason(conclusion, "stays-headless");
 }
 
 function updatesImmutableField(conclusion: Conclusion): boolean {
-  if (hasReason(conclusion, "stays-headless")) return false;
-
   const isCreatedAgain = isRecreatedHook(conclusion) || hasReason(conclusion, "other-object");
   return conclusion.expected.action === "replace" && !isCreatedAgain && !hasReason(conclusion, "by-rule");
 }
@@ -35,7 +34,8 @@ export const rejectionsIn = (whole: PlainComparison): Conclusion[] =>
 
 /** One sentence for all changed immutable fields. A rejected type has its own fix, below its object. */
 export function upgradeAdvice(whole: PlainComparison): RichText {
-  const replaced = rejectionsIn(whole).filter(updatesImmutableField);
+  const conclusions = objectsOf(whole).map(({ report }) => conclusionOf(report));
+  const replaced = conclusions.filter((each) => isStreamObject(each) && updatesImmutableField(each));
   if (replaced.length === 0) return [];
   return rich`${KEEP_VALUES}, or ${replaced.some(mayLoseData) ? MIGRATE : DELETE_FIRST}.`;
 }
