@@ -121,6 +121,18 @@ test("a fix can be undone after an answer, which stays", async () => {
   expect(await notice.or(button("Undo the fix")).count()).toBe(0);
 });
 
+test("an edit that an answer calls for can be tried after a fix", async () => {
+  const [old, now] = ['{"size": 10, "port": "80"}', '{"size": 20, "port": 80}'];
+  await shown.compare(old, now, '{"*": {"port": "immutable"}}');
+  await shown.after(() => button("Try the workaround").click());
+  await shown.after(() => shown.classify("size", "immutable"));
+  await shown.after(() => button("Try reverting").click());
+  expect(await shown.text("new")).toBe(old);
+
+  await shown.after(() => button("Undo the fix").click());
+  expect(await shown.text("new")).toBe(now);
+});
+
 test("a null or empty value that only Old has gets its diagnosis, and the question", async () => {
   await shown.compare('{"name": "a", "id": 7, "note": null, "zones": []}', '{"name": "a"}', "{}", null);
   expect(await shown.page.locator(".only-in-old summary").allInnerTexts()).toEqual([
