@@ -35,6 +35,7 @@ test("one button opens the state and the inputs, from which diff() finds no chan
   expect(JSON.parse(await shown.text("old"))).toEqual({ ...state, password: "[secret]" });
   expect(JSON.parse(await shown.text("new"))).toEqual({ ...inputs, password: "[secret]" });
   expect(JSON.parse(await shown.rules())).toEqual({ "*": { partitions: "immutable" } });
+  expect(await shown.mutability("name").inputValue()).toBe("");
 
   await shown.after(() => button("The service sets it").click());
   await button("Generate diff()").click();
