@@ -26,6 +26,7 @@ pub const ACCESSORS: [(&str, Accessor); 44] = [
     ("rows", |comparison, id| format!("{:?}", comparison.rows(id))),
     ("successor_rows", |comparison, id| format!("{:?}", comparison.successor_rows(id))),
     ("object_name", |comparison, id| format!("{:?}", comparison.object_name(id))),
+    ("diff_arguments", |comparison, id| format!("{:?}", comparison.diff_arguments(id))),
     ("changed_properties", |comparison, id| format!("{:?}", comparison.changed_properties(id))),
     ("spellings", |comparison, id| format!("{:?}", comparison.spellings(id))),
     ("causes", |comparison, _| format!("{:?}", comparison.causes())),
