@@ -79,7 +79,7 @@ export const SITUATIONS = [
     before: `variable "port" {\n  default = 8080\n}\n${trigger('{ port = var.port, zone = "eu-1" }')}`,
     after: `variable "port" {\n  default = "8080"\n}\n${trigger('{ port = var.port, zone = "eu-1" }')}`,
     manual: {
-      advice: /which uses `var.port`, so that it gives `\{ port = 8080, zone = "eu-1" \}`/,
+      advice: /Write `triggers_replace.port` as a number, for example with `tonumber/,
       from: "= var.port",
       to: "= tonumber(var.port)",
     },
@@ -121,6 +121,11 @@ export const SITUATIONS = [
     name: "another value at each run",
     before: trigger("{ at = timestamp() }"),
     after: trigger("{ at = timestamp() }"),
+    manual: {
+      advice: /add `ignore_changes = \[triggers_replace\]`/,
+      from: "timestamp() }",
+      to: "timestamp() }\n  lifecycle { ignore_changes = [triggers_replace] }",
+    },
   },
   {
     name: "one that takes the id of a replaced one",
@@ -312,7 +317,7 @@ export const SITUATIONS = [
     name: `a value converted with ${convert}`,
     before: trigger(`${convert}(["a", "b"])`),
     after: trigger(`${convert}(["c", "d"])`),
-    manual: { advice: new RegExp(convert), file: "step_override.tf", from: /\[.*\]/, to: `${convert}($&)` },
+    manual: { advice: /= \["a", "b"\].*Keep any other conversion/, from: '["c", "d"]', to: '["a", "b"]' },
   })),
   ...["tolist", "toset"].map((convert) => ({
     name: `another element inside ${convert}`,
@@ -324,6 +329,10 @@ export const SITUATIONS = [
     name: "another element, and tolist removed",
     before: trigger('tolist(["a", "b"])'),
     after: trigger('["a", "c"]'),
-    manual: { advice: /previous elements.*removed `tolist`/, from: '["a", "c"]', to: 'tolist(["a", "b"])' },
+    manual: {
+      advice: /previous elements.*a conversion.*undo that too/,
+      from: '["a", "c"]',
+      to: 'tolist(["a", "b"])',
+    },
   },
 ];
