@@ -1,5 +1,6 @@
-// Templates for Pulumi's dynamic providers. Such a provider has no version of its own, and its `diff` compares
-// the new inputs with the state. It may come from a library, so an edit of the input is offered where one works.
+// Templates for Pulumi's dynamic providers. Such a provider has no version of its own, and its `diff`
+// compares the new inputs with the state. It may come from a library, so an edit of the input is offered
+// where one works.
 
 import type { FixedProperty, Situation } from "../generated/types.js";
 import type { Prose } from "../model/fix.js";

@@ -1,5 +1,6 @@
 // @ts-check
-// Node.js projects with Pulumi's SDK and the built package. The SDK is installed into target/pulumi on first use.
+// Node.js projects with Pulumi's SDK and the built package. The SDK is installed into target/pulumi on first
+// use.
 
 import { chmodSync, existsSync, mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";

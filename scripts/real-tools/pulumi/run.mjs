@@ -1,8 +1,8 @@
 // @ts-check
 // Checks the built package against the `pulumi` on PATH.
 //
-// Usage: run.mjs [PART...] [--record]. A part is a folder here; the default is all of them. `--record` updates
-// the samples that `npm test` replays.
+// Usage: run.mjs [PART...] [--record]. A part is a folder here; the default is all of them. `--record`
+// updates the samples that `npm test` replays.
 
 import { existsSync, readdirSync } from "node:fs";
 import { parseArgs } from "node:util";

@@ -160,7 +160,8 @@ impl ReviewedPlan {
                 .and_then(value)
                 .is_some_and(|prior| value(&documents.new) == Some(prior));
             let is_unreturned = is_same_input && difference.kind == ChangeKind::Add;
-            // The state keeps a dynamic provider's old code until the next update, and a null declares an output.
+            // The state keeps a dynamic provider's old code until the next update, and a null declares an
+            // output.
             let differs_from_state = is_same_input
                 && !is_unreturned
                 && difference.really_changes() == ReallyChanges::Yes

@@ -100,7 +100,8 @@ impl ReviewedPlan {
             return false;
         }
 
-        // Whichever keys a dynamic provider names, a row lists the edited inputs, and a block the old outputs.
+        // Whichever keys a dynamic provider names, a row lists the edited inputs, and a block the old
+        // outputs.
         let attributes = self.causal_attributes(index);
         let lists_keys = !attributes.is_empty() || !change.printed.gaps.listed.keys.is_empty();
         if change.is_dynamic() && lists_keys && attributes.iter().all(is_old_only) {

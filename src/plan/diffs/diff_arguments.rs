@@ -98,7 +98,8 @@ fn holds_other_value(reviewed: &ReviewedResource, path: &Path) -> bool {
 struct Masks {
     /// These apply to both sides.
     paths: BTreeSet<String>,
-    /// The offsets of values in the input. In a shifted list, the two values of a difference have no common path.
+    /// The offsets of values in the input. In a shifted list, the two values of a difference have no common
+    /// path.
     starts: BTreeSet<u32>,
 }
 
@@ -134,8 +135,8 @@ impl Masks {
         }
     }
 
-    /// Adds the state's values that have a secret input's name, at any depth and in any spelling. A provider may
-    /// store the service's response, and Pulumi masks only the output of exactly that name.
+    /// Adds the state's values that have a secret input's name, at any depth and in any spelling. A provider
+    /// may store the service's response, and Pulumi masks only the output of exactly that name.
     fn add_echoes(&mut self, Documents { old, new, .. }: &Documents) {
         let inputs = Cursor::root(new).members().map(|(key, _)| key).filter(|key| !is_bookkeeping(key));
         let secrets =

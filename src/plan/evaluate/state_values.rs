@@ -42,7 +42,8 @@ pub fn with_state_values(
     edits.apply(limits)
 }
 
-/// The state with the old values of the removed inputs, which it may lack, or hold without their secret marks.
+/// The state with the old values of the removed inputs, which it may lack, or hold without their secret
+/// marks.
 pub fn with_removed_inputs(
     state: &Document,
     inputs: &Document,

@@ -6,7 +6,8 @@ use json_diff::path::{Path, Step};
 
 const MAX_NAME_LENGTH: usize = 100;
 
-/// Finds `identifier`, `name`, or an attribute that is named after the type, such as `function_name` or `bucket`.
+/// Finds `identifier`, `name`, or an attribute that is named after the type, such as `function_name` or
+/// `bucket`.
 pub fn name_path(resource: Cursor, r#type: &str) -> Option<Path> {
     let r#type = fold_name(r#type);
     // Lower is better: an identifier or a bucket, then a name.

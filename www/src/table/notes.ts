@@ -40,7 +40,9 @@ function noteOf(row: Row): Note | undefined {
   return rules.length > 0 ? { text: conditionText(rules), isCondition: true } : undefined;
 }
 
-/** The suggested rules for a row. The rule for a whole list or string says nothing about one value inside it. */
+/**
+ * The suggested rules for a row. The rule for a whole list or string says nothing about one value inside it.
+ */
 function ownRules(row: Row): InnerRule[] {
   const { suggestion } = row;
   if (suggestion === null) return [];

@@ -1,5 +1,6 @@
 // @ts-check
-// The advice on a dynamic resource works: after following it, Pulumi keeps the resource, and has nothing left to do.
+// The advice on a dynamic resource works: after following it, Pulumi keeps the resource, and has nothing left
+// to do.
 
 import { builtPackage } from "../harness.mjs";
 import { TYPE_CHECK, typeScriptProject } from "../node-project.mjs";

@@ -1,5 +1,6 @@
 // @ts-check
-// Takes each provider of docs/providers.md through a stack's life: create, edit, rotate a token, refresh, destroy.
+// Takes each provider of docs/providers.md through a stack's life: create, edit, rotate a token, refresh,
+// destroy.
 
 import { builtPackage, requirePythonSdk } from "../harness.mjs";
 import { TEMPLATES, TYPE_CHECK, typeScriptProject, writeTsconfig } from "../node-project.mjs";

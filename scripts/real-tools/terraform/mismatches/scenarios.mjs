@@ -5,7 +5,8 @@
 //   before: variable "kelp" { type = string }, triggers_replace = ["fixed", var.kelp], input = "amber"
 //   after:  variable "kelp" { type = number }, triggers_replace = ["fixed", var.kelp], input = "birch"
 //
-// Real providers convert scalars, so each seed also has a variant with the trigger inside a JSON or YAML string.
+// Real providers convert scalars, so each seed also has a variant with the trigger inside a JSON or YAML
+// string.
 
 import { randomOf } from "../random.mjs";
 

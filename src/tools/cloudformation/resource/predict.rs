@@ -137,7 +137,8 @@ fn adds_or_removes_value(old: &Expr, new: &Expr) -> bool {
     }
 }
 
-/// Returns the changed paths that force replacement, each with its certainty. Without a schema, any change may.
+/// Returns the changed paths that force replacement, each with its certainty. Without a schema, any change
+/// may.
 pub fn replacement(
     schema: Option<TypeSchema>,
     behavior: TypeBehavior,

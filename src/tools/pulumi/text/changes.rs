@@ -143,7 +143,8 @@ impl RunConverter<'_> {
         };
     }
 
-    /// A preview lists every leftover. A deletion that only its update has can start a replacement that fails.
+    /// A preview lists every leftover. A deletion that only its update has can start a replacement that
+    /// fails.
     fn is_left_over(&self, group: &StepGroup) -> bool {
         let is_previewed = group.0.iter().any(|step| !step.is_applied && step.role() == StepRole::Old);
         let is_unplanned = self.is_preview && !is_previewed;
