@@ -44,6 +44,7 @@ describe("a forcing key that only the state has", () => {
     ["ssh_keys", ["laptop"]],
     ["verify_ssl", false],
     ["admins", ["ops"]],
+    ["users", ["ops"]],
     ["network", { rules: [{ from: "10.0.0.0/8" }] }],
     ["storage", { options: { encrypted: false } }],
   ])("is not skipped if it may affect security: %s", (key, value) => {
