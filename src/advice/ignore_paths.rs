@@ -33,9 +33,10 @@ pub fn ignored_property(change: &ResourceChange, reviewed: &ReviewedResource, pa
     }
 
     let is_set = |length: &usize| {
-        let list = Path(steps[..*length].to_vec());
+        let list = &steps[..*length];
         let is_indexed = matches!(steps.get(*length), Some(Step::Index(_)));
-        change.printed.set_paths.contains(&list) || (is_indexed && reviewed.is_set(&list))
+        let is_printed_as_set = change.printed.set_paths.iter().any(|set| set.0 == list);
+        is_printed_as_set || (is_indexed && reviewed.is_set(&Path(list.to_vec())))
     };
     if has_blocks && let Some(length) = (1..=steps.len()).find(is_set) {
         return FixedProperty::new(&steps[..length], PropertyForm::Block, None);
