@@ -41,6 +41,18 @@ test("an answer keeps the focus through the analysis that it starts", async () =
   expect(await answer.getAttribute("aria-pressed")).toBe("true");
 });
 
+test("the progress bar moves no row after an answer", async () => {
+  const answer = control("button", "I removed them");
+  const top = () => page.locator(".pair table").evaluate((table) => table.getBoundingClientRect().top);
+  await answer.focus();
+  const before = await top();
+
+  const finish = await slowDown(() => answer.press("Enter"));
+  expect(Math.abs((await top()) - before)).toBeLessThan(2);
+  await finish();
+  expect(Math.abs((await top()) - before)).toBeLessThan(2);
+});
+
 test.each<Parameters<typeof control>>([
   ["button", "I removed them"],
   ["button", "The service sets them"],

@@ -10,6 +10,7 @@ export class TableAnchor implements ReactiveController {
   /** Where it was before the current update. */
   #top: number | undefined;
   #renderedPair: unknown;
+  #showsProgress = false;
   #documentsVersion = -1;
   #width = 0;
   #listeners: AbortController | undefined;
@@ -30,7 +31,7 @@ export class TableAnchor implements ReactiveController {
   }
 
   hostUpdate(): void {
-    const { result, version } = this.context.analysis;
+    const { result, version, slowTasks } = this.context.analysis;
     if (version !== this.#documentsVersion) {
       this.#documentsVersion = version;
       this.#table = undefined;
@@ -39,7 +40,13 @@ export class TableAnchor implements ReactiveController {
 
     const isNewResult = result?.pair !== this.#renderedPair;
     this.#renderedPair = result?.pair;
-    this.#top = isNewResult ? this.#table?.getBoundingClientRect().top : undefined;
+
+    // The progress bar of a slow analysis is above the table too.
+    const showsProgress = this.context.host.ownsPage && slowTasks.size > 0;
+    const togglesProgress = showsProgress !== this.#showsProgress;
+    this.#showsProgress = showsProgress;
+
+    this.#top = isNewResult || togglesProgress ? this.#table?.getBoundingClientRect().top : undefined;
   }
 
   hostUpdated(): void {
