@@ -82,7 +82,7 @@ export function gateAssumption({ format, diagnostics, resources }: PlainPlan): s
   return "This assumes that Pulumi succeeded: `--diff` shows its errors only with `2>&1`.";
 }
 
-/** What `pulumi up` does once an unknown value is known. */
+/** Describes how `pulumi up` handles an unknown value once it is resolved. */
 function outcomeOfUp({ action }: AdviceTarget, { source, canTarget }: UnknownValue): string {
   const compares = "`pulumi up` compares the real value";
   if (action !== "replace") return `${compares}, and may skip this update if it is the same.`;

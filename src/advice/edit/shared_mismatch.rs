@@ -23,7 +23,7 @@ pub fn affected_call(changed: &ChangedAttributes, paths: &[Path]) -> Option<Affe
     let name_of = |index: ChangeId| &plan.changes()[index].name;
     let others = || all.iter().copied().filter(|other| name_of(*other) != name_of(own));
 
-    // Of many calls, only the actions are compared.
+    // Above `MAX_INSTANCES`, only the actions are compared.
     let is_unaffected = |other: ChangeId| {
         has_milder_action(plan, own, other)
             || (all.len() <= MAX_INSTANCES && has_other_types(plan, own, other, paths))

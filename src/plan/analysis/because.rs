@@ -108,7 +108,7 @@ impl ReviewedPlan {
             return true;
         }
 
-        // What is true of every candidate is no guess.
+        // A diagnosis that holds for every candidate is not a guess.
         let are_all_spurious = change.printed.valueless_changes.is_empty()
             && attributes.iter().all(CausalAttribute::is_spurious);
         if are_all_spurious || attributes.iter().any(|attribute| attribute.fact.is_some()) {

@@ -83,7 +83,7 @@ struct PrintedSides {
     syntax: Syntax,
 }
 
-/// What follows each `DIFF`. In a pipe, Pulumi prints each line as progress, and again under `Diagnostics:`.
+/// The text after each `DIFF`. In a pipe, Pulumi prints a line as progress, and again under `Diagnostics:`.
 /// The last copy stays, because the last value of a key wins.
 fn distinct_diff_lines(text: &str) -> Vec<&str> {
     let mut seen = BTreeSet::new();

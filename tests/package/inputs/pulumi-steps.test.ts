@@ -1,4 +1,4 @@
-// What Pulumi's steps say about order, certainty and deletions, each with its near misses.
+// The order, certainty and deletions of Pulumi's steps, each with its near misses.
 // pulumi-engine.test.ts has recordings of the real engine.
 
 import { describe, expect, test } from "vitest";
