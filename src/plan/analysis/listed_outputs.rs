@@ -18,10 +18,11 @@ pub fn drop_listed_outputs(
     reviewed: &ReviewedResource,
     differences: &mut Vec<AssessedDifference>,
 ) {
+    let Some(listed) = change.printed.listed_outputs else { return };
     let Some(facts) = reviewed.type_facts.as_deref().filter(|facts| facts.is_bridged) else { return };
     let can_force = |each: &AssessedDifference| facts.can_force(&each.path) == Some(true);
-    let has_forcing_unknown =
-        differences.iter().any(|each| each.class == Classification::Unknown && can_force(each));
+    let has_forcing_unknown = listed.may_have_unknown_input
+        && differences.iter().any(|each| each.class == Classification::Unknown && can_force(each));
 
     // Such text has the unchanged values too, which conditions read.
     let sides = [&reviewed.documents.old, &reviewed.documents.new].map(|side| Cursor::root(side));

@@ -176,7 +176,7 @@ impl ReviewedPlan {
             Some(ReallyChanges::Yes) => ReallyChanges::Yes,
             _ if change.has_unseen_changes() || self.analysis(index).has_weak_cause => ReallyChanges::Unknown,
             // An unknown value that was taken for an output may be an input.
-            _ if change.printed.lists_outputs => ReallyChanges::Unknown,
+            _ if change.printed.listed_outputs.is_some() => ReallyChanges::Unknown,
             // The real cause may be invisible.
             Some(ReallyChanges::No) if change.has_unmarked_cause() => ReallyChanges::ProbablyNot,
             None if change.has_elided_values() => ReallyChanges::Unknown,

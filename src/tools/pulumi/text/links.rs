@@ -3,7 +3,7 @@
 use super::grouping::StepGroup;
 use super::properties::{PrintedProperty, PropertyValue};
 use super::values::members;
-use crate::model::{ATTRIBUTES, Dependency, ProviderChange, ResourceChange};
+use crate::model::{ATTRIBUTES, Dependency, ListedOutputs, ProviderChange, ResourceChange};
 use crate::schema::{Action, LinkKind};
 use crate::tools::common::text_plan::UNKNOWN;
 use crate::tools::pulumi::urn;
@@ -115,6 +115,10 @@ fn is_replaced(change: &ResourceChange) -> bool {
     change.stated_action() == Some(Action::Replace)
 }
 
+fn is_written(change: &ResourceChange) -> bool {
+    matches!(change.stated_action(), Some(Action::Create | Action::Update | Action::Replace))
+}
+
 /// A row names no provider, so it follows the only replaced provider of its package.
 fn link_providers(changes: &mut [ResourceChange], steps: &[LinkedStep]) {
     // `None` if a package has several replaced providers.
@@ -156,6 +160,7 @@ fn link_unknowns(changes: &mut [ResourceChange], steps: &[LinkedStep], is_whole:
     let modified: Vec<&LinkedStep> = steps.iter().filter(is_modified).collect();
     let by_id = changes_by_id(&modified);
     let independent = sole_independent_change(changes, steps);
+    let first_written = steps.iter().map(|step| step.change).find(|index| is_written(&changes[*index]));
 
     for step in modified {
         let change = &changes[step.change];
@@ -176,8 +181,13 @@ fn link_unknowns(changes: &mut [ResourceChange], steps: &[LinkedStep], is_whole:
             sources.extend(source.map(|source| ((&value.property, source), changes[source].address.clone())));
         }
 
+        // The source of an input is printed before its user.
+        let is_origin = independent == Some(step.change) && first_written == independent;
+        let may_have_unknown_input = !(is_whole && is_origin);
+
         let change = &mut changes[step.change];
-        change.printed.lists_outputs = step.lists_outputs;
+        change.printed.listed_outputs =
+            step.lists_outputs.then_some(ListedOutputs { may_have_unknown_input });
         for ((property, _), address) in sources {
             Rc::make_mut(&mut change.unknown).insert(property.clone());
             // The link is inferred, so it cannot prove that the value stays the same.
@@ -205,7 +215,7 @@ fn changes_by_id<'s>(steps: &[&'s LinkedStep]) -> IndexMap<&'s str, Option<usize
 fn sole_independent_change(changes: &[ResourceChange], steps: &[LinkedStep]) -> Option<usize> {
     let mut independent = steps.iter().filter(|step| {
         let change = &changes[step.change];
-        matches!(change.stated_action(), Some(Action::Create | Action::Update | Action::Replace))
+        is_written(change)
             && step.unknowns.iter().all(|value| step.may_be_output(value))
             && !change.follows_provider()
     });
