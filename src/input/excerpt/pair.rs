@@ -8,6 +8,7 @@ use crate::tools::common::edit::edited;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, Origin, Source};
 use json_diff::path::Path;
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -40,6 +41,8 @@ pub struct Excerpt {
     pub object_key: Option<String>,
     /// For one of those, whether the selector of another may change.
     pub is_beside_selector_edit: bool,
+    /// For one of those, the labels that the diff's Services may start to select, as `key=value`.
+    pub selected_labels: Rc<BTreeSet<String>>,
 }
 
 impl Excerpt {

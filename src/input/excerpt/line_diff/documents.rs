@@ -3,7 +3,7 @@
 use super::files::DiffFile;
 use super::hunks::{Hunk, Unread};
 use super::layout::{HunkLayout, ParsedFile};
-use super::selectors::may_change_selector;
+use super::selectors::{may_change_selector, newly_selected_labels};
 use super::split::LineDiff;
 use super::strays::StrayChange;
 use super::tree::{HunkNode, HunkTrees};
@@ -57,11 +57,18 @@ fn objects_of(
         pairs.push(pair_of(file, file[0].warnings.clone(), source, limits)?);
     }
     let selector_edits = pairs.iter().filter(|pair| may_change_selector(pair)).count();
+    let selected_labels: Rc<BTreeSet<String>> =
+        Rc::new(pairs.iter().flat_map(newly_selected_labels).gather());
 
     let mut objects = Vec::new();
     for (file, pair) in files.iter().zip(pairs) {
         let is_beside_selector_edit = selector_edits > usize::from(may_change_selector(&pair));
-        let excerpt = Excerpt { object_key: Some(file.key.clone()), is_beside_selector_edit, ..pair.excerpt };
+        let excerpt = Excerpt {
+            object_key: Some(file.key.clone()),
+            is_beside_selector_edit,
+            selected_labels: Rc::clone(&selected_labels),
+            ..pair.excerpt
+        };
         let documents = pair.documents.map(Rc::new);
         objects.push(InputObject { name: file.key.clone(), documents, excerpt: Some(Rc::new(excerpt)) });
     }

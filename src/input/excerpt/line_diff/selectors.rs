@@ -1,5 +1,6 @@
 //! Finds the objects of a line diff that select other pods than before.
 
+use crate::input::excerpt::labels::{has_literal_labels, labels_in};
 use crate::input::excerpt::pair::ExcerptPair;
 use crate::syntax::cursor::Cursor;
 use json_diff::json::Document;
@@ -7,23 +8,48 @@ use json_diff::json::Document;
 /// A hunk may show `matchLabels` without its parent.
 const SELECTOR_KEYS: [&str; 3] = ["selector", "podSelector", "matchLabels"];
 
+/// Whether an existing selector changes, or that of a Service cannot be read.
 pub fn may_change_selector(object: &ExcerptPair) -> bool {
-    let ExcerptPair { documents: [old, new], excerpt, .. } = object;
-    let named_kind = excerpt.kubernetes_name().map(|name| name.kind.clone());
-    let is_service = named_kind.or_else(|| Cursor::root(new).text_of("kind")).as_deref() == Some("Service");
-
-    // A deleted object selects nothing, and a new workload has its own pods.
-    let [is_created, is_deleted] = [old, new].map(|side| Cursor::root(side).json() == "null");
-    if is_deleted || (is_created && !is_service) {
+    let [old, new] = &object.documents;
+    if is_absent(new) {
         return false;
     }
+    if is_service(object) && object.excerpt.unread_hunks > 0 {
+        return true;
+    }
+    if is_absent(old) {
+        return is_service(object) && !selectors(new).all(has_literal_labels);
+    }
 
-    let lacks_lines = excerpt.unread_hunks > 0 || !excerpt.hidden_parents.is_empty();
-    (is_service && lacks_lines) || selectors(old) != selectors(new)
+    selectors(old).map(Cursor::json).ne(selectors(new).map(Cursor::json))
 }
 
-/// The JSON of each selector, at any depth.
-fn selectors(document: &Document) -> Vec<&str> {
+/// The labels that a Service may start to select: those of a new one, and any key under a hidden parent.
+pub fn newly_selected_labels(object: &ExcerptPair) -> Vec<String> {
+    let [old, new] = &object.documents;
+    if !is_service(object) {
+        return Vec::new();
+    }
+
+    let hidden_parents = object.excerpt.hidden_parents.iter().filter_map(|path| path.find(new));
+    let mut maps: Vec<Cursor> = hidden_parents.map(|node| Cursor::at(new, node)).collect();
+    if is_absent(old) {
+        maps.extend(selectors(new));
+    }
+    maps.into_iter().flat_map(labels_in).collect()
+}
+
+fn is_service(ExcerptPair { documents: [_, new], excerpt, .. }: &ExcerptPair) -> bool {
+    let named_kind = excerpt.kubernetes_name().map(|name| name.kind.clone());
+    named_kind.or_else(|| Cursor::root(new).text_of("kind")).as_deref() == Some("Service")
+}
+
+fn is_absent(document: &Document) -> bool {
+    Cursor::root(document).json() == "null"
+}
+
+/// Each selector, at any depth.
+fn selectors(document: &Document) -> impl Iterator<Item = Cursor<'_>> {
     let values = document.descendants(document.root()).map(|node| Cursor::at(document, node));
-    values.flat_map(|value| SELECTOR_KEYS.map(|key| value.get(key))).flatten().map(Cursor::json).collect()
+    values.flat_map(|value| SELECTOR_KEYS.map(|key| value.get(key))).flatten()
 }
