@@ -23,6 +23,20 @@ pub fn is_dotted(dotted: &str, left: &str, right: &str) -> bool {
     dotted.len() == left.len() + 1 + right.len() && dotted.split_once('.') == Some((left, right))
 }
 
+/// Splits a name at separators and in camel case, into lowercase words.
+pub fn words(name: &str) -> Vec<String> {
+    let mut spaced = String::new();
+    let mut follows_lowercase = false;
+    for character in name.chars() {
+        if follows_lowercase && character.is_ascii_uppercase() {
+            spaced.push(' ');
+        }
+        follows_lowercase = character.is_ascii_lowercase();
+        spaced.push(if character.is_ascii_alphanumeric() { character.to_ascii_lowercase() } else { ' ' });
+    }
+    spaced.split(' ').filter(|word| !word.is_empty()).map(str::to_owned).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

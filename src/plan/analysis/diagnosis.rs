@@ -5,7 +5,7 @@ use super::generated_names::{differ_in_suffix, differ_in_timestamp};
 use crate::model::engine_keys::DEFAULTS;
 use crate::model::{ATTRIBUTES, ResourceChange, ResourceSide, Truth};
 use crate::plan::values::known::KnownValue;
-use crate::providers::quirks::{AttributeFact, ResourceKnowledge, attribute_names, fold_name};
+use crate::providers::quirks::{AttributeFact, ResourceKnowledge, attribute_names};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Action, Cause, ChangeKind, Classification, ReallyChanges};
 use crate::syntax::cursor::Cursor;
@@ -235,7 +235,7 @@ impl Diagnoser<'_> {
     }
 
     fn suggests_security(&self, key: String) -> bool {
-        ATTRIBUTES.may_concern_security(&fold_name(&key))
+        ATTRIBUTES.may_concern_security(&key)
             || self.knowledge.security_sensitive(&Path(vec![Step::Key(key)])).is_some()
     }
 
