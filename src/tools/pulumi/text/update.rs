@@ -6,6 +6,7 @@
 //! ```
 //!
 //! Each resource counts once, with its strongest action. So a destruction in either half stops a gate.
+//! If only one half retains an object, both outcomes are listed.
 
 use super::grouping::{StepGroup, group_steps};
 use super::heading::TextStep;
@@ -84,7 +85,16 @@ pub fn merge<'r, 't>(groups: &mut Vec<StepGroup<'r, 't>>, applied: Vec<StepGroup
 fn may_modify_same_object(steps: [&TextStep; 2]) -> bool {
     let has_leftover =
         steps.iter().any(|step| step.role() == StepRole::Old) && steps.iter().any(|step| step.op == "update");
-    !has_leftover && steps.iter().all(|step| !matches!(step.op, "create" | "delete" | "discard"))
+
+    // Joined with its retained counterpart, a destruction would pass the gates.
+    let [previewed, applied] = steps;
+    let changes_retention = previewed.role() == applied.role()
+        && previewed.action() == applied.action()
+        && previewed.is_retained != applied.is_retained;
+
+    !has_leftover
+        && !changes_retention
+        && steps.iter().all(|step| !matches!(step.op, "create" | "delete" | "discard"))
 }
 
 fn name_of<'t>(step: &TextStep<'t>) -> (String, &'t str) {
