@@ -26,7 +26,7 @@ const sourceDeclaredText = (cli: string): string =>
   `Use ${code(`${cli} state mv`)}: a \`moved\` block is rejected while the old resource is declared.`;
 
 export const MOVES = {
-  Renamed: ({ moves, own: [move], component, outcome }, { tool, target, grade }) => {
+  Renamed: ({ moves, own: [move], component, hasOtherComponents, outcome }, { tool, target, grade }) => {
     const objects = moves.length === 1 && outcome.avoids <= 1 ? "object" : "objects";
     const isStated = grade === "certain" || outcome.doubt !== null || move === undefined;
     const conditions = [
@@ -39,7 +39,10 @@ export const MOVES = {
       : `to keep the existing ${objects}`;
     const declare = outcome.isSourceDeclared ? tool.moveInState : tool.move;
     return withOutcome(outcome, {
-      text: `${condition} the rename ${effect}.`,
+      text: sentences(
+        `${condition} the rename ${effect}.`,
+        outcome.isJoint && hasOtherComponents && "The other renamed components need their own aliases.",
+      ),
       more: outcome.isSourceDeclared && sourceDeclaredText(target.cli),
       cost:
         grade === "certain"

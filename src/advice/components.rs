@@ -8,7 +8,7 @@
 
 use crate::model::Place;
 use crate::plan::{ChangeId, ReviewedPlan};
-use crate::schema::{Action, AddressMove};
+use crate::schema::{Action, AddressMove, MoveDoubt};
 use json_diff::sort::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,6 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct RenamedComponents {
     /// By the deleted child. Built on first use.
     outermost: Option<BTreeMap<ChangeId, RenamePair>>,
+    are_several: Option<bool>,
 }
 
 impl RenamedComponents {
@@ -24,6 +25,14 @@ impl RenamedComponents {
         let component = self.outermost.get_or_insert_with(|| outermost_renames(plan)).get(&child)?;
         let [from, to] = [component.old, component.new].map(|id| plan.changes()[id].address.clone());
         Some(AddressMove { from, to })
+    }
+
+    /// Whether more than one component needs an alias.
+    pub fn are_several(&mut self, plan: &ReviewedPlan) -> bool {
+        *self.are_several.get_or_insert_with(|| {
+            let mut all = self.outermost.get_or_insert_with(|| outermost_renames(plan)).values();
+            all.next().is_some_and(|first| all.any(|other| other.old != first.old))
+        })
     }
 }
 
@@ -41,9 +50,18 @@ fn outermost_renames(plan: &ReviewedPlan) -> BTreeMap<ChangeId, RenamePair> {
 
     for child in ChangeId::all(plan.changes().len()) {
         let Some(destination) = plan.matching().destination[child] else { continue };
+        let is_guessed = destination.doubt == Some(MoveDoubt::Ambiguous);
+
         let mut inner = RenamePair { old: child, new: destination.change };
+        let mut inherits_alias = true;
         while let Some(parent) = tree.renamed_parent(inner) {
-            outermost.insert(child, parent);
+            inherits_alias &= tree.inherits_alias(inner, parent);
+            if inherits_alias {
+                outermost.insert(child, parent);
+            } else if is_guessed {
+                break;
+            }
+
             partners.entry(parent.old).or_default().insert(parent.new);
             partners.entry(parent.new).or_default().insert(parent.old);
             inner = parent;
@@ -67,18 +85,19 @@ impl<'p> ComponentTree<'p> {
         ComponentTree { plan, by_address: components.map(|id| (changes[id].address.as_str(), id)).gather() }
     }
 
-    /// The old and new parent, if an alias between them would also keep the child.
+    /// The old and new parent, if one is deleted and the other created.
     fn renamed_parent(&self, child: RenamePair) -> Option<RenamePair> {
         let parent = RenamePair { old: self.parent(child.old)?, new: self.parent(child.new)? };
-        if self.plan.happens(parent.old) != Action::Delete || self.plan.happens(parent.new) != Action::Create
-        {
-            return None;
-        }
+        let actions = [parent.old, parent.new].map(|id| self.plan.happens(id));
+        (actions == [Action::Delete, Action::Create]).then_some(parent)
+    }
 
+    /// Whether an alias between the parents would also keep the child.
+    fn inherits_alias(&self, child: RenamePair, parent: RenamePair) -> bool {
         let changes = self.plan.changes();
         let keeps_type = changes[child.old].r#type == changes[child.new].r#type;
         let inherits_old_name = self.inherited_name(child.new, parent) == self.place(child.old).name;
-        (keeps_type && inherits_old_name).then_some(parent)
+        keeps_type && inherits_old_name
     }
 
     fn parent(&self, child: ChangeId) -> Option<ChangeId> {

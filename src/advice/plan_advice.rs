@@ -58,12 +58,17 @@ impl PlanAdvice {
 
     /// Adds the parts of a rename that depend on the plan's other renames.
     fn complete_rename(&mut self, plan: &ReviewedPlan, advice: &mut Advice) {
-        let Situation::Renamed { is_unconfirmed, component, .. } = &mut advice.situation else { return };
+        let Situation::Renamed { is_unconfirmed, component, has_other_components, .. } =
+            &mut advice.situation
+        else {
+            return;
+        };
         *is_unconfirmed = self.unconfirmed.contains(plan, advice.change);
 
         *component = self.components.around(plan, advice.change);
         if let Some(component) = component {
             advice.resource.address.clone_from(&component.from);
+            *has_other_components = self.components.are_several(plan);
         }
     }
 

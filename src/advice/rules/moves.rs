@@ -63,7 +63,7 @@ pub fn renamed(subject: &Subject) -> Option<Advice> {
     let moves = if has_all { moved.set.moves.clone() } else { own.clone() };
     let is_external = change.written.as_ref().is_some_and(|written| written.external_module.is_some());
     let outcome = moved.outcome(moves.len() == moved.set.moves.len());
-    // `PlanAdvice` decides `is_unconfirmed` and `component`, which depend on the other renames.
+    // `PlanAdvice` decides `is_unconfirmed` and the components, which depend on the other renames.
     let to = moved.target();
     let needs =
         plan.moves().effect(index)?.needs.iter().map(|each| plan.changes()[*each].address.clone()).collect();
@@ -74,6 +74,7 @@ pub fn renamed(subject: &Subject) -> Option<Advice> {
         is_external,
         is_unconfirmed: false,
         component: None,
+        has_other_components: false,
         needs,
         outcome,
     }))
