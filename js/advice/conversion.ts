@@ -10,6 +10,8 @@ import { snippetsOf } from "./edit.js";
 import type { AdviceContext, Wording } from "./template.js";
 
 const IF_OTHERS_UNCHANGED = "If other instances are unchanged, convert only this one's value.";
+const IN_WRAPPER =
+  "If none of them supplies the value, convert only this instance's value, where it is defined.";
 const IN_OTHER_CALLS = "Do the same in the other calls that have this mismatch.";
 const PIN_MODULE = "If you did not change that input, pin the previous version of the module.";
 const BUILDER = "the template or function that builds the string";
@@ -51,7 +53,8 @@ function conversionWording(conversion: TypeConversion, context: AdviceContext): 
     : call && `the inputs of ${code(call.module)}`;
   if (place) {
     const { text, more } = throughInput(conversion, place, context);
-    return { text: sentences(text, call?.hasOthers && IN_OTHER_CALLS), more, snippets };
+    const inWrapper = input === null && call?.isWrapper && !context.target.isExternal && IN_WRAPPER;
+    return { text: sentences(text, inWrapper, call?.hasOthers && IN_OTHER_CALLS), more, snippets };
   }
 
   if (otherInstances === "different")

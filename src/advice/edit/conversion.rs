@@ -51,8 +51,10 @@ fn build_conversion(selected: &Selection, values: Vec<ConvertedValue>) -> TypeCo
         source: sole_reference(changed, &paths),
     };
     locate_input(selected, &mut conversion);
-    if is_input_shared(&conversion) {
-        (conversion.input, conversion.is_literal) = (None, false);
+
+    // A literal is the same for every caller, so restoring its type harms none.
+    if !conversion.is_literal && is_input_shared(&conversion) {
+        conversion.input = None;
     }
     conversion.snippet = constant_edit(selected, &paths, &conversion);
     conversion

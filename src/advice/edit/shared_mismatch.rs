@@ -28,9 +28,21 @@ pub fn affected_call(changed: &ChangedAttributes, paths: &[Path]) -> Option<Affe
         has_milder_action(plan, own, other)
             || (all.len() <= MAX_INSTANCES && has_other_types(plan, own, other, paths))
     };
-    let unaffected = others().find(|other| is_unaffected(*other))?;
+    let own_call = |other: ChangeId| outermost_own_call(name_of(own), name_of(other));
+    let mut module = own_call(others().find(|other| is_unaffected(*other))?);
+
+    // The edit must be outside every wrapper that an unaffected call uses.
+    for other in others() {
+        let Some((wrapper, _)) = module.rsplit_once(".module.") else { break };
+        let is_inside = name_of(other).strip_prefix(wrapper).is_some_and(|rest| rest.starts_with('.'));
+        if !is_inside && is_unaffected(other) {
+            module = own_call(other);
+        }
+    }
+
     Some(AffectedCall {
-        module: outermost_own_call(name_of(own), name_of(unaffected)),
+        is_wrapper: name_of(own)[module.len()..].starts_with(".module."),
+        module,
         has_others: others().any(|other| plan.happens(other) == plan.happens(own) && !is_unaffected(other)),
     })
 }
