@@ -10,6 +10,7 @@
 //! comparable, whereas two partly redacted strings would pass for equal.
 
 use crate::diff::decide::Documents;
+use crate::diff::equivalence::is_lossless_mismatch;
 use crate::model::engine_keys::is_engine_key_in_state;
 use crate::model::{ChangeValues, ResourceChange, SideSpans};
 use crate::plan::ReviewedPlan;
@@ -19,9 +20,10 @@ use crate::providers::quirks::fold_name;
 use crate::report::{Redact, ReviewedResource, redact_fields};
 use crate::schema::Classification;
 use crate::syntax::cursor::Cursor;
+use crate::syntax::embedded::read_container;
 use indexmap::IndexMap;
 use json_diff::json::{self, Document, NodeId};
-use json_diff::path::{Path, Step};
+use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::pulumi_value::MASK;
 use json_diff::sort::Gather;
 use serde::Serialize;
@@ -135,19 +137,35 @@ impl Masks {
         }
     }
 
-    /// Adds the state's values that have a secret input's name, at any depth and in any spelling. A provider
-    /// may store the service's response, and Pulumi masks only the output of exactly that name.
+    /// Adds the outputs that have a secret's name, at any depth and in any spelling. A provider may store the
+    /// service's response, and Pulumi masks only the output of exactly that name.
     fn add_echoes(&mut self, Documents { old, new, .. }: &Documents) {
-        let inputs = Cursor::root(new).members().map(|(key, _)| key).filter(|key| !is_bookkeeping(key));
-        let secrets =
-            inputs.filter(|key| self.paths.contains(&Path(vec![Step::Key(key.clone())]).to_string()));
-        let names: BTreeSet<String> = secrets.map(|key| fold_name(&key)).gather();
+        let names = self.secret_names();
 
-        for (key, value) in old.descendants(old.root()).flat_map(|node| Cursor::at(old, node).members()) {
-            if names.contains(&fold_name(&key)) {
-                self.starts.insert(value.span().start);
+        let mut pending = vec![(old.root(), Some(new.root()))];
+        while let Some((stored, input)) = pending.pop() {
+            let inputs = input.map(|input| children(Cursor::at(new, input))).unwrap_or_default();
+            for (step, child) in children(Cursor::at(old, stored)) {
+                let (value, input) = (Cursor::at(old, child), inputs.get(&step).copied());
+                // Another value of the input may be a placeholder for the response.
+                let is_input = input
+                    .map(|input| new.raw(input))
+                    .is_some_and(|json| json == value.json() || is_lossless_mismatch(value.json(), json));
+                let has_name = matches!(&step, Step::Key(key) if names.contains(&fold_name(key)));
+
+                if !is_input && (has_name || embeds_key(value, &names)) {
+                    self.starts.insert(value.span().start);
+                }
+                pending.push((child, input));
             }
         }
+    }
+
+    /// The last key of each masked path, folded.
+    fn secret_names(&self) -> BTreeSet<String> {
+        let paths = self.paths.iter().filter_map(|path| Path::parse(path, PathSyntax::Own).ok());
+        let secrets = paths.filter(|path| !path.keys().any(is_bookkeeping));
+        secrets.filter_map(|path| path.keys().last().map(fold_name)).gather()
     }
 
     /// `None` if the document is absent, or masked whole.
@@ -183,6 +201,13 @@ impl Masks {
         }
         format!("{open}\n{}\n{indent}{close}", lines.join(",\n"))
     }
+}
+
+/// Whether a string holds JSON with one of these folded keys.
+fn embeds_key(value: Cursor, names: &BTreeSet<String>) -> bool {
+    let Some(inner) = value.text().and_then(read_container) else { return false };
+    let mut members = inner.descendants(inner.root()).flat_map(|node| Cursor::at(&inner, node).members());
+    members.any(|(key, _)| names.contains(&fold_name(&key)))
 }
 
 /// The members or elements of a value. The last duplicate key wins.

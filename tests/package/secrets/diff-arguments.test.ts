@@ -56,6 +56,23 @@ test("a stored response does not reveal a secret input", () => {
   });
 });
 
+test.each([
+  ["nested", { inputs: { config: { conn: MASK } } }],
+  ["removed", { oldInputs: { conn: MASK }, inputs: {} }],
+  ["declared", { inputs: { conn: MASK, response: null, body: null } }],
+  ["placeholder", { inputs: { conn: MASK, response: { conn: "" }, body: "" } }],
+])("a response and its JSON text do not reveal a secret: %s", (_, step) => {
+  const response = { conn: SECRET };
+  const state = { response, body: JSON.stringify([response]), other: '{"a":1}' };
+  expect(opened({ ...step, state }).old).toEqual({ response: { conn: MASK }, body: MASK, other: '{"a":1}' });
+});
+
+test("a plain input that has a secret's name keeps its mismatch", () => {
+  const state = { value: MASK, tags: [{ key: "n", value: "1" }] };
+  const inputs = { value: MASK, tags: [{ key: "n", value: 1 }] };
+  expect(opened({ state, inputs })).toMatchObject({ old: state, new: inputs });
+});
+
 test("a forcing input is immutable only if the state holds another value", () => {
   const state = { size: "3", zones: ["b", "a"], equal: [1], output: 1, empty: null, pin: MASK, ttl: "1" };
   const inputs = { size: 3, zones: ["a", "b"], equal: [1], unreturned: 1, empty: 1, pin: MASK, ttl: 1 };
