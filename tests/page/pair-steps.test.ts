@@ -133,6 +133,18 @@ test("an edit that an answer calls for can be tried after a fix", async () => {
   expect(await shown.text("new")).toBe(now);
 });
 
+test("the focus stays in the element if a shortcut removes the button that undoes a fix", async () => {
+  await shown.compare(
+    '{"size": 10, "port": "80"}',
+    '{"size": 20, "port": 80}',
+    '{"*": {"port": "immutable"}}',
+  );
+  await shown.after(() => button("Try the workaround").click());
+  await shown.after(() => shown.classify("size", "immutable"));
+  await shown.after(() => button("Undo the fix").press("ControlOrMeta+z"));
+  await expect.poll(() => shown.page.locator(".verdict:focus").count()).toBe(1);
+});
+
 test("a null or empty value that only Old has gets its diagnosis, and the question", async () => {
   await shown.compare('{"name": "a", "id": 7, "note": null, "zones": []}', '{"name": "a"}', "{}", null);
   expect(await shown.page.locator(".only-in-old summary").allInnerTexts()).toEqual([
