@@ -115,7 +115,7 @@ fn is_replaced(change: &ResourceChange) -> bool {
     change.stated_action() == Some(Action::Replace)
 }
 
-fn is_written(change: &ResourceChange) -> bool {
+fn has_new_outputs(change: &ResourceChange) -> bool {
     matches!(change.stated_action(), Some(Action::Create | Action::Update | Action::Replace))
 }
 
@@ -160,7 +160,7 @@ fn link_unknowns(changes: &mut [ResourceChange], steps: &[LinkedStep], is_whole:
     let modified: Vec<&LinkedStep> = steps.iter().filter(is_modified).collect();
     let by_id = changes_by_id(&modified);
     let independent = sole_independent_change(changes, steps);
-    let first_written = steps.iter().map(|step| step.change).find(|index| is_written(&changes[*index]));
+    let first_source = steps.iter().map(|step| step.change).find(|index| has_new_outputs(&changes[*index]));
 
     for step in modified {
         let change = &changes[step.change];
@@ -182,7 +182,7 @@ fn link_unknowns(changes: &mut [ResourceChange], steps: &[LinkedStep], is_whole:
         }
 
         // The source of an input is printed before its user.
-        let is_origin = independent == Some(step.change) && first_written == independent;
+        let is_origin = independent == Some(step.change) && first_source == independent;
         let may_have_unknown_input = !(is_whole && is_origin);
 
         let change = &mut changes[step.change];
@@ -215,7 +215,7 @@ fn changes_by_id<'s>(steps: &[&'s LinkedStep]) -> IndexMap<&'s str, Option<usize
 fn sole_independent_change(changes: &[ResourceChange], steps: &[LinkedStep]) -> Option<usize> {
     let mut independent = steps.iter().filter(|step| {
         let change = &changes[step.change];
-        is_written(change)
+        has_new_outputs(change)
             && step.unknowns.iter().all(|value| step.may_be_output(value))
             && !change.follows_provider()
     });
