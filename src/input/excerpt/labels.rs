@@ -1,22 +1,59 @@
-//! Writes Kubernetes labels as `key=value`, so that those of different objects can be compared.
+//! Compares the Kubernetes labels of different objects.
+//!
+//! `app: site` may equal `app: *name` or `app: "${NAME}"`, but not `app: cache`. The merge `<<: *labels` may
+//! hold any label.
 
 use crate::syntax::cursor::Cursor;
+use json_diff::path::is_hidden_parent;
+use std::collections::BTreeSet;
 
-/// `None` unless the value is a scalar.
-pub fn label(key: &str, value: Cursor) -> Option<String> {
-    Some(format!("{key}={}", value.written()?))
+/// `None` stands for anything but plain text, such as an alias or an expression, which may have any value.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Label {
+    key: Option<String>,
+    value: Option<String>,
 }
 
-/// The scalar members of a value, at any depth.
-pub fn labels_in(value: Cursor) -> Vec<String> {
-    let (document, node) = value.location();
-    let members = document.descendants(node).flat_map(|each| Cursor::at(document, each).members());
-    members.filter_map(|(key, value)| label(&key, value)).collect()
+impl Label {
+    pub const ANY: Label = Label { key: None, value: None };
+
+    pub fn new(key: &str, value: Cursor) -> Label {
+        if !is_plain(key) {
+            return Label::ANY;
+        }
+        Label { key: Some(key.to_owned()), value: value.written().filter(|text| is_plain(text)) }
+    }
+
+    pub fn may_be_in(&self, labels: &BTreeSet<Label>) -> bool {
+        if self.key.is_none() || labels.contains(&Label::ANY) {
+            return !labels.is_empty();
+        }
+
+        // `None` sorts before `Some`, so the unknown value of a key comes first.
+        let unknown_value = Label { key: self.key.clone(), value: None };
+        let Some(first) = labels.range(unknown_value..).next().filter(|first| first.key == self.key) else {
+            return false;
+        };
+        self.value.is_none() || first.value.is_none() || labels.contains(self)
+    }
 }
 
-/// Whether a map has only valid label values, and so no YAML alias or template expression.
-pub fn has_literal_labels(map: Cursor) -> bool {
-    let is_valid =
-        |text: String| text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
-    map.is_map() && map.members().all(|(_, value)| value.written().is_some_and(is_valid))
+/// Reads the members of a map and of its nested maps as labels. No Service selects by a list's elements.
+pub fn labels_in(value: Cursor) -> Vec<Label> {
+    let mut labels = Vec::new();
+    let mut pending = vec![value];
+    while let Some(map) = pending.pop() {
+        for (key, member) in map.members() {
+            if !is_hidden_parent(&key) {
+                labels.push(Label::new(&key, member));
+            }
+            pending.push(member);
+        }
+    }
+    labels
+}
+
+/// Whether a text has only characters that a label's key or value can have.
+fn is_plain(text: &str) -> bool {
+    text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_./".contains(&byte))
 }

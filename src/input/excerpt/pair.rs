@@ -1,6 +1,7 @@
 //! The result of every excerpt reader.
 
 use super::header::{DiffSource, KubernetesName, LineDiffHeader};
+use super::labels::Label;
 use crate::credentials::{SecretEvidence, SecretList};
 use crate::schema::Input;
 use crate::secret_names::NameKind;
@@ -41,8 +42,8 @@ pub struct Excerpt {
     pub object_key: Option<String>,
     /// For one of those, whether the selector of another may change.
     pub is_beside_selector_edit: bool,
-    /// For one of those, the labels that the diff's Services may start to select, as `key=value`.
-    pub selected_labels: Rc<BTreeSet<String>>,
+    /// For one of those, the labels that the diff's Services may start to select.
+    pub selected_labels: Rc<BTreeSet<Label>>,
 }
 
 impl Excerpt {

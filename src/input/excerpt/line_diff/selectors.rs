@@ -1,6 +1,6 @@
 //! Finds the objects of a line diff that select other pods than before.
 
-use crate::input::excerpt::labels::{has_literal_labels, labels_in};
+use crate::input::excerpt::labels::{Label, labels_in};
 use crate::input::excerpt::pair::ExcerptPair;
 use crate::syntax::cursor::Cursor;
 use json_diff::json::Document;
@@ -17,26 +17,28 @@ pub fn may_change_selector(object: &ExcerptPair) -> bool {
     if is_service(object) && object.excerpt.unread_hunks > 0 {
         return true;
     }
-    if is_absent(old) {
-        return is_service(object) && !selectors(new).all(has_literal_labels);
-    }
 
-    selectors(old).map(Cursor::json).ne(selectors(new).map(Cursor::json))
+    !is_absent(old) && selectors(old).map(Cursor::json).ne(selectors(new).map(Cursor::json))
 }
 
 /// The labels that a Service may start to select: those of a new one, and any key under a hidden parent.
-pub fn newly_selected_labels(object: &ExcerptPair) -> Vec<String> {
+pub fn newly_selected_labels(object: &ExcerptPair) -> Vec<Label> {
     let [old, new] = &object.documents;
     if !is_service(object) {
         return Vec::new();
     }
 
     let hidden_parents = object.excerpt.hidden_parents.iter().filter_map(|path| path.find(new));
-    let mut maps: Vec<Cursor> = hidden_parents.map(|node| Cursor::at(new, node)).collect();
+    let mut labels: Vec<Label> = hidden_parents.flat_map(|node| labels_in(Cursor::at(new, node))).collect();
     if is_absent(old) {
-        maps.extend(selectors(new));
+        labels.extend(selectors(new).flat_map(labels_of_selector));
     }
-    maps.into_iter().flat_map(labels_in).collect()
+    labels
+}
+
+/// A selector that is not a map is an alias or a template expression, and may select any label.
+fn labels_of_selector(selector: Cursor) -> Vec<Label> {
+    if selector.is_map() { labels_in(selector) } else { vec![Label::ANY] }
 }
 
 fn is_service(ExcerptPair { documents: [_, new], excerpt, .. }: &ExcerptPair) -> bool {
