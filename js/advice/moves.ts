@@ -41,7 +41,7 @@ export const MOVES = {
     return withOutcome(outcome, {
       text: sentences(
         `${condition} the rename ${effect}.`,
-        outcome.isJoint && hasOtherComponents && "The other renamed components need their own aliases.",
+        hasOtherComponents && "The other renamed components need their own aliases.",
       ),
       more: outcome.isSourceDeclared && sourceDeclaredText(target.cli),
       cost:

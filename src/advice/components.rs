@@ -15,25 +15,50 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Default)]
 pub struct RenamedComponents {
     /// By the deleted child. Built on first use.
-    outermost: Option<BTreeMap<ChangeId, RenamePair>>,
-    are_several: Option<bool>,
+    aliases: Option<BTreeMap<ChangeId, (RenamePair, AliasCoverage)>>,
+}
+
+/// How much of a set of moves the alias of one component declares.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum AliasCoverage {
+    WholeSet,
+    /// The set has other components, which need their own aliases.
+    NeedsComponentAliases,
+    /// The set has no other component, but resources that do not inherit the alias.
+    NeedsResourceAliases,
 }
 
 impl RenamedComponents {
     /// The rename of the outermost component whose alias a deleted object would inherit.
-    pub fn around(&mut self, plan: &ReviewedPlan, child: ChangeId) -> Option<AddressMove> {
-        let component = self.outermost.get_or_insert_with(|| outermost_renames(plan)).get(&child)?;
+    pub fn around(&mut self, plan: &ReviewedPlan, child: ChangeId) -> Option<(AddressMove, AliasCoverage)> {
+        let (component, coverage) =
+            self.aliases.get_or_insert_with(|| inherited_aliases(plan)).get(&child)?;
         let [from, to] = [component.old, component.new].map(|id| plan.changes()[id].address.clone());
-        Some(AddressMove { from, to })
+        Some((AddressMove { from, to }, *coverage))
     }
+}
 
-    /// Whether more than one component needs an alias.
-    pub fn are_several(&mut self, plan: &ReviewedPlan) -> bool {
-        *self.are_several.get_or_insert_with(|| {
-            let mut all = self.outermost.get_or_insert_with(|| outermost_renames(plan)).values();
-            all.next().is_some_and(|first| all.any(|other| other.old != first.old))
-        })
+fn inherited_aliases(plan: &ReviewedPlan) -> BTreeMap<ChangeId, (RenamePair, AliasCoverage)> {
+    let outermost = outermost_renames(plan);
+    let mut aliases = BTreeMap::new();
+
+    for set in &plan.moves().sets {
+        let children: Vec<(ChangeId, RenamePair)> =
+            set.members.iter().filter_map(|member| Some((*member, *outermost.get(member)?))).collect();
+        let Some((_, first)) = children.first() else { continue };
+
+        let coverage = if children.iter().any(|(_, component)| component.old != first.old) {
+            AliasCoverage::NeedsComponentAliases
+        } else if children.len() < set.members.len() {
+            AliasCoverage::NeedsResourceAliases
+        } else {
+            AliasCoverage::WholeSet
+        };
+        for (child, component) in children {
+            aliases.insert(child, (component, coverage));
+        }
     }
+    aliases
 }
 
 /// A deletion, and the creation that takes its place.

@@ -1,6 +1,6 @@
 //! Collects the advice for a plan's causes and resources.
 
-use super::components::RenamedComponents;
+use super::components::{AliasCoverage, RenamedComponents};
 use super::rank::{Supersession, demote_partial_fixes, rank};
 use super::rules;
 use super::situation::{Advice, Situation};
@@ -58,17 +58,21 @@ impl PlanAdvice {
 
     /// Adds the parts of a rename that depend on the plan's other renames.
     fn complete_rename(&mut self, plan: &ReviewedPlan, advice: &mut Advice) {
-        let Situation::Renamed { is_unconfirmed, component, has_other_components, .. } =
+        let Situation::Renamed { is_unconfirmed, component, has_other_components, outcome, .. } =
             &mut advice.situation
         else {
             return;
         };
         *is_unconfirmed = self.unconfirmed.contains(plan, advice.change);
 
-        *component = self.components.around(plan, advice.change);
-        if let Some(component) = component {
-            advice.resource.address.clone_from(&component.from);
-            *has_other_components = self.components.are_several(plan);
+        let Some((rename, coverage)) = self.components.around(plan, advice.change) else { return };
+        advice.resource.address.clone_from(&rename.from);
+        *component = Some(rename);
+        *has_other_components = coverage == AliasCoverage::NeedsComponentAliases;
+
+        // One alias declares every move of the set, so only the moves of another set can be missing.
+        if coverage == AliasCoverage::WholeSet {
+            outcome.is_joint = plan.moves().set_of(advice.change).is_some_and(|set| set.is_joint);
         }
     }
 
