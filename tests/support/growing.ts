@@ -229,6 +229,15 @@ const PLANS: Record<string, [number, Growing]> = {
       ),
     }),
   ],
+  "calls of one module that all have a type mismatch": [
+    150,
+    (n) => ({
+      plan: modulePlan(
+        many(n, (index) => named(`module.m${index}.t.r`, String(index), index)),
+        { calls: Object.fromEntries(many(n, (index) => [`m${index}`, naming(`var.title${index}`)])) },
+      ),
+    }),
+  ],
   "instances that an inserted element shifts, with dependents that hold their IDs": [
     40,
     (n) => ({

@@ -19,26 +19,22 @@ use std::cmp::Ordering;
 /// The call of the resource's module, if another call lacks the mismatch.
 pub fn affected_call(changed: &ChangedAttributes, paths: &[Path]) -> Option<AffectedCall> {
     let (plan, own) = (changed.plan, changed.index);
-    let all = plan.instances_in_all_calls(own);
+    let block = plan.shared_block(own)?;
+
+    // Above `MAX_INSTANCES`, only the actions are compared, so `SharedBlock::extremes` is enough.
+    let compares_values = block.instances.len() <= MAX_INSTANCES;
+    let instances = if compares_values { &block.instances } else { &block.extremes };
+
     let name_of = |index: ChangeId| &plan.changes()[index].name;
-    let others = || all.iter().copied().filter(|other| name_of(*other) != name_of(own));
-
-    // Above `MAX_INSTANCES`, only the actions are compared.
+    let others = || instances.iter().copied().filter(|other| name_of(*other) != name_of(own));
     let is_unaffected = |other: ChangeId| {
-        has_milder_action(plan, own, other)
-            || (all.len() <= MAX_INSTANCES && has_other_types(plan, own, other, paths))
+        has_milder_action(plan, own, other) || (compares_values && has_other_types(plan, own, other, paths))
     };
-    let own_call = |other: ChangeId| outermost_own_call(name_of(own), name_of(other));
-    let mut module = own_call(others().find(|other| is_unaffected(*other))?);
 
-    // The edit must be outside every wrapper that an unaffected call uses.
-    for other in others() {
-        let Some((wrapper, _)) = module.rsplit_once(".module.") else { break };
-        let is_inside = name_of(other).strip_prefix(wrapper).is_some_and(|rest| rest.starts_with('.'));
-        if !is_inside && is_unaffected(other) {
-            module = own_call(other);
-        }
-    }
+    // The edit must be outside every wrapper that an unaffected call uses, so take the outermost call.
+    let unaffected = others().filter(|other| is_unaffected(*other));
+    let own_calls = unaffected.map(|other| outermost_own_call(name_of(own), name_of(other)));
+    let module = own_calls.min_by_key(String::len)?;
 
     Some(AffectedCall {
         is_wrapper: name_of(own)[module.len()..].starts_with(".module."),

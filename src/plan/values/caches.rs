@@ -21,14 +21,25 @@ pub struct SuppliedAttributes {
     pub unchanged_values: OnceCell<Vec<String>>,
 }
 
+/// By stack and key, the blocks that several module calls use.
+pub type SharedBlocks = BTreeMap<(usize, String), SharedBlock>;
+
+#[derive(Default)]
+pub struct SharedBlock {
+    /// Its resources in all calls.
+    pub instances: Vec<ChangeId>,
+    /// For each action, the first and the last instance by name. A module that contains both contains every
+    /// instance with that action.
+    pub extremes: Vec<ChangeId>,
+}
+
 #[derive(Default)]
 pub struct ValueCaches {
     pub(super) argument_uses: OnceCell<ArgumentUses>,
     /// The destroyed objects, each with one of its cloud IDs.
     pub(super) lost_ids: OnceCell<Vec<(ChangeId, String)>>,
     pub(super) shared_objects: OnceCell<SharedObjects>,
-    /// The instances of each block that several module calls use.
-    pub(super) shared_blocks: OnceCell<NameIndex>,
+    pub(super) shared_blocks: OnceCell<SharedBlocks>,
     pub(super) parts: PartIndexes,
     /// The removed objects whose users switch to a new, empty one.
     pub(super) superseded: OnceCell<BTreeSet<ChangeId>>,
