@@ -10,8 +10,7 @@ import { snippetsOf } from "./edit.js";
 import type { AdviceContext, Wording } from "./template.js";
 
 const IF_OTHERS_UNCHANGED = "If other instances are unchanged, convert only this one's value.";
-const IN_WRAPPER =
-  "If none of them supplies the value, convert only this instance's value, where it is defined.";
+const IN_WRAPPER = "If no input supplies the value, convert only this instance's value, where it is defined.";
 const IN_OTHER_CALLS = "Do the same in the other calls that have this mismatch.";
 const PIN_MODULE = "If you did not change that input, pin the previous version of the module.";
 const BUILDER = "the template or function that builds the string";
@@ -57,10 +56,10 @@ function conversionWording(conversion: TypeConversion, context: AdviceContext): 
     return { text: sentences(text, inWrapper, call?.hasOthers && IN_OTHER_CALLS), more, snippets };
   }
 
-  if (otherInstances === "different")
-    return {
-      text: `${writeText(values)} where its value is defined, because other instances share the expression.`,
-    };
+  if (otherInstances === "different") {
+    const scope = conversion.isLiteral ? "for this instance only" : "where its value is defined";
+    return { text: `${writeText(values)} ${scope}, because other instances share the expression.` };
+  }
 
   const { text, more } = conversion.isLiteral
     ? ofConstant(conversion, context)

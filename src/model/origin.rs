@@ -53,6 +53,8 @@ pub struct ModuleInputs {
     pub calls: Vec<ModuleInputs>,
     /// Stands for the call as a whole.
     pub call: Option<TracedOrigin>,
+    /// Identifies its `module` block, as in `wrapper module.web`, if that is in a module with several calls.
+    pub shared_call_key: Option<String>,
 }
 
 /// A `depends_on` argument.

@@ -5,7 +5,7 @@
 //! any other edit in it.
 
 use super::location::common_argument;
-use super::shared_mismatch::{affected_call, is_lossless_at, other_instances};
+use super::shared_mismatch::{affected_call, is_lossless_at, other_instances, supplies_milder_call};
 use super::{Restoration, inner_value};
 use crate::advice::attributes::{ChangedAttributes, Selection};
 use crate::advice::situation::{
@@ -52,9 +52,10 @@ fn build_conversion(selected: &Selection, values: Vec<ConvertedValue>) -> TypeCo
     };
     locate_input(selected, &mut conversion);
 
-    // A literal is the same for every caller, so restoring its type harms none.
-    if !conversion.is_literal && is_input_shared(&conversion) {
+    // `is_literal` describes the input by now, so it goes with it.
+    if is_input_shared(changed, &conversion) {
         conversion.input = None;
+        conversion.is_literal = false;
     }
     conversion.snippet = constant_edit(selected, &paths, &conversion);
     conversion
@@ -158,10 +159,13 @@ fn locate_input(selected: &Selection, conversion: &mut TypeConversion) {
     }
 }
 
-/// Whether the input is set inside a module that the unaffected call uses too.
-fn is_input_shared(TypeConversion { input, call, .. }: &TypeConversion) -> bool {
-    let (Some(input), Some(call)) = (input, call) else { return false };
-    input.module.strip_prefix(&call.module).is_some_and(|inner| inner.starts_with('.'))
+/// Whether the input is set inside a module that an unaffected call may use too.
+fn is_input_shared(changed: &ChangedAttributes, conversion: &TypeConversion) -> bool {
+    let (Some(input), Some(call)) = (&conversion.input, &conversion.call) else { return false };
+    let is_in_wrapper = input.module.strip_prefix(&call.module).is_some_and(|inner| inner.starts_with('.'));
+
+    // Keep pointing at a literal, unless converting it would change another call's resource.
+    is_in_wrapper && (!conversion.is_literal || supplies_milder_call(changed, &input.module))
 }
 
 /// The only module input in the expression of a single value, or else the one that has the value's name.

@@ -28,7 +28,8 @@ pub fn affected_call(changed: &ChangedAttributes, paths: &[Path]) -> Option<Affe
     let name_of = |index: ChangeId| &plan.changes()[index].name;
     let others = || instances.iter().copied().filter(|other| name_of(*other) != name_of(own));
     let is_unaffected = |other: ChangeId| {
-        has_milder_action(plan, own, other) || (compares_values && has_other_types(plan, own, other, paths))
+        is_milder(plan.happens(other), plan.happens(own))
+            || (compares_values && has_other_types(plan, own, other, paths))
     };
 
     // The edit must be outside every wrapper that an unaffected call uses, so take the outermost call.
@@ -43,8 +44,30 @@ pub fn affected_call(changed: &ChangedAttributes, paths: &[Path]) -> Option<Affe
     })
 }
 
-fn has_milder_action(plan: &ReviewedPlan, own: ChangeId, other: ChangeId) -> bool {
-    matches!((plan.happens(own), plan.happens(other)), (_, Action::NoOp) | (Action::Replace, Action::Update))
+/// Whether the `module` block at this address also supplies a resource with a milder action, through another
+/// call of the wrapper that contains it.
+pub fn supplies_milder_call(changed: &ChangedAttributes, module: &str) -> bool {
+    let Some(written) = &changed.change.written else { return false };
+    let inputs = written.inputs.iter().find(|inputs| inputs.module == module);
+    let Some(key) = inputs.and_then(|inputs| inputs.shared_call_key.as_ref()) else { return false };
+    let Some(block) = changed.plan.shared_block(changed.index) else { return false };
+
+    let own = changed.plan.happens(changed.index);
+    block.actions_by_call.get(key).into_iter().flatten().any(|other| is_milder(*other, own))
+}
+
+/// Whether the resource has a milder action in another call of its module.
+fn has_milder_call(changed: &ChangedAttributes) -> bool {
+    let (plan, own) = (changed.plan, changed.index);
+    let Some(block) = plan.shared_block(own) else { return false };
+
+    let mut others =
+        block.extremes.iter().filter(|other| plan.changes()[**other].name != changed.change.name);
+    others.any(|other| is_milder(plan.happens(*other), plan.happens(own)))
+}
+
+fn is_milder(action: Action, than: Action) -> bool {
+    matches!((action, than), (Action::NoOp, _) | (Action::Update, Action::Replace))
 }
 
 /// Whether one of the other resource's values stays, or goes between other types. An edit may accompany the
@@ -64,6 +87,11 @@ fn outermost_own_call(own: &str, other: &str) -> String {
 }
 
 pub fn other_instances(changed: &ChangedAttributes, paths: &[Path], is_literal: bool) -> OtherInstances {
+    // All calls of a module share a literal, but the state of one may already have its new type.
+    if is_literal && has_milder_call(changed) {
+        return OtherInstances::Different;
+    }
+
     let (plan, change) = (changed.plan, changed.change);
     let instances = plan.instances_of(changed.index);
     if instances.len() > MAX_INSTANCES {

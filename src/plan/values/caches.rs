@@ -1,7 +1,7 @@
 //! Lookup tables over the values of a whole plan. Each is built on first use.
 
 use crate::plan::id::ChangeId;
-use crate::schema::EditSource;
+use crate::schema::{Action, EditSource};
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -31,6 +31,8 @@ pub struct SharedBlock {
     /// For each action, the first and the last instance by name. A module that contains both contains every
     /// instance with that action.
     pub extremes: Vec<ChangeId>,
+    /// The actions of the instances, by the `shared_call_key` of each module around them.
+    pub actions_by_call: BTreeMap<String, BTreeSet<Action>>,
 }
 
 #[derive(Default)]

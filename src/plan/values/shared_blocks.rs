@@ -5,7 +5,7 @@ use crate::model::{ResourceChange, Section};
 use crate::plan::ReviewedPlan;
 use crate::plan::id::{ChangeId, with_ids};
 use crate::schema::Action;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 impl ReviewedPlan {
     /// The block that declares a resource, unless its module has only one call.
@@ -25,6 +25,7 @@ fn index_blocks(plan: &ReviewedPlan) -> SharedBlocks {
 
     for block in blocks.values_mut() {
         block.extremes = extremes_by_action(plan, &block.instances);
+        block.actions_by_call = actions_by_call(plan, &block.instances);
     }
     blocks
 }
@@ -43,6 +44,17 @@ fn extremes_by_action(plan: &ReviewedPlan, instances: &[ChangeId]) -> Vec<Change
         }
     }
     extremes.into_values().flatten().collect()
+}
+
+fn actions_by_call(plan: &ReviewedPlan, instances: &[ChangeId]) -> BTreeMap<String, BTreeSet<Action>> {
+    let mut actions: BTreeMap<String, BTreeSet<Action>> = BTreeMap::new();
+    for &id in instances {
+        let modules = plan.changes()[id].written.iter().flat_map(|written| &written.inputs);
+        for key in modules.filter_map(|inputs| inputs.shared_call_key.clone()) {
+            actions.entry(key).or_default().insert(plan.happens(id));
+        }
+    }
+    actions
 }
 
 fn block_key(change: &ResourceChange) -> Option<(usize, String)> {
