@@ -10,7 +10,7 @@ import { snippetsOf } from "./edit.js";
 import type { AdviceContext, Wording } from "./template.js";
 
 const IF_OTHERS_UNCHANGED = "If other instances are unchanged, convert only this one's value.";
-const IN_WRAPPER = "If no input supplies the value, convert only this instance's value, where it is defined.";
+const IF_NO_INPUT = "If no input supplies the value, convert it for this instance only.";
 const IN_OTHER_CALLS = "Do the same in the other calls that have this mismatch.";
 const PIN_MODULE = "If you did not change that input, pin the previous version of the module.";
 const BUILDER = "the template or function that builds the string";
@@ -50,14 +50,19 @@ function conversionWording(conversion: TypeConversion, context: AdviceContext): 
   const place = input
     ? `the ${code(input.name)} input of ${code(input.module)}`
     : call && `the inputs of ${code(call.module)}`;
+  if (call?.sharesLiteral) {
+    const text = `${writeText(values)} only for ${code(call.module)}, because other calls share the literal in ${place}.`;
+    return { text: sentences(text, call.hasOthers && IN_OTHER_CALLS) };
+  }
+
   if (place) {
     const { text, more } = throughInput(conversion, place, context);
-    const inWrapper = input === null && call?.isWrapper && !context.target.isExternal && IN_WRAPPER;
-    return { text: sentences(text, inWrapper, call?.hasOthers && IN_OTHER_CALLS), more, snippets };
+    const ifNoInput = input === null && !context.target.isExternal && IF_NO_INPUT;
+    return { text: sentences(text, ifNoInput, call?.hasOthers && IN_OTHER_CALLS), more, snippets };
   }
 
   if (otherInstances === "different") {
-    const scope = conversion.isLiteral ? "for this instance only" : "where its value is defined";
+    const scope = conversion.isLiteral ? "only in the affected instances" : "where its value is defined";
     return { text: `${writeText(values)} ${scope}, because other instances share the expression.` };
   }
 

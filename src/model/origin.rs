@@ -53,7 +53,8 @@ pub struct ModuleInputs {
     pub calls: Vec<ModuleInputs>,
     /// Stands for the call as a whole.
     pub call: Option<TracedOrigin>,
-    /// Identifies its `module` block, as in `wrapper module.web`, if that is in a module with several calls.
+    /// The caller's location and the name of the `module` block, such as `modules/app module.web`. `None` if
+    /// the caller itself has only one call.
     pub shared_call_key: Option<String>,
 }
 

@@ -5,7 +5,7 @@
 //! any other edit in it.
 
 use super::location::common_argument;
-use super::shared_mismatch::{affected_call, is_lossless_at, other_instances, supplies_milder_call};
+use super::shared_mismatch::{affected_call, is_lossless_at, other_instances, supplies_milder_change};
 use super::{Restoration, inner_value};
 use crate::advice::attributes::{ChangedAttributes, Selection};
 use crate::advice::situation::{
@@ -13,7 +13,7 @@ use crate::advice::situation::{
 };
 use crate::diff::decide::Documents;
 use crate::diff::equivalence::is_lossless_mismatch;
-use crate::plan::CausalAttribute;
+use crate::plan::{CausalAttribute, has_words};
 use crate::schema::{Cause, ChangedBy, DiffRow, EditSource, ReallyChanges};
 use crate::syntax::cursor::Cursor;
 use json_diff::json::{self, Document, Limits};
@@ -51,12 +51,7 @@ fn build_conversion(selected: &Selection, values: Vec<ConvertedValue>) -> TypeCo
         source: sole_reference(changed, &paths),
     };
     locate_input(selected, &mut conversion);
-
-    // `is_literal` describes the input by now, so it goes with it.
-    if is_input_shared(changed, &conversion) {
-        conversion.input = None;
-        conversion.is_literal = false;
-    }
+    protect_other_calls(changed, &mut conversion);
     conversion.snippet = constant_edit(selected, &paths, &conversion);
     conversion
 }
@@ -126,7 +121,7 @@ fn mismatched_value(
 fn constant_edit(selected: &Selection, paths: &[Path], conversion: &TypeConversion) -> Option<Edit> {
     let written = selected.changed.change.written.as_ref()?;
     let is_constant = match conversion.input {
-        Some(_) => conversion.is_literal,
+        Some(_) => conversion.is_literal && !conversion.call.as_ref().is_some_and(|call| call.shares_literal),
         None => paths.iter().all(|path| written.is_constant(&path.0)),
     };
     if !is_constant {
@@ -140,8 +135,10 @@ fn constant_edit(selected: &Selection, paths: &[Path], conversion: &TypeConversi
 /// Names a module input if the caller wrote the new type there, if the module cannot be edited, or if an edit
 /// there would replace another call's resource. Otherwise the module's variable may convert whatever it gets.
 fn locate_input(selected: &Selection, conversion: &mut TypeConversion) {
+    let needs_input = conversion.call.is_some() && !is_defined_in_module(selected, &conversion.values);
+
     let Some((EditSource { block, name, .. }, constant)) = common_argument(selected) else {
-        if conversion.call.is_some() {
+        if needs_input {
             conversion.input = referenced_input(selected, &conversion.values);
         }
         return;
@@ -151,7 +148,7 @@ fn locate_input(selected: &Selection, conversion: &mut TypeConversion) {
         has_new_types(selected, constant, &conversion.values) && !was_passed_before(selected, constant)
     });
 
-    if written_by_caller.is_some() || selected.changed.is_external() || conversion.call.is_some() {
+    if written_by_caller.is_some() || selected.changed.is_external() || needs_input {
         conversion.is_literal = written_by_caller.is_some();
         conversion.is_in_collection =
             written_by_caller.is_some_and(|constant| constant.raw(constant.root()).starts_with(['{', '[']));
@@ -159,13 +156,36 @@ fn locate_input(selected: &Selection, conversion: &mut TypeConversion) {
     }
 }
 
-/// Whether the input is set inside a module that an unaffected call may use too.
-fn is_input_shared(changed: &ChangedAttributes, conversion: &TypeConversion) -> bool {
-    let (Some(input), Some(call)) = (&conversion.input, &conversion.call) else { return false };
+/// Keeps the fix from changing an input that is set inside a wrapper, if an unaffected call may use it too.
+fn protect_other_calls(changed: &ChangedAttributes, conversion: &mut TypeConversion) {
+    let (Some(input), Some(call)) = (&conversion.input, &mut conversion.call) else { return };
     let is_in_wrapper = input.module.strip_prefix(&call.module).is_some_and(|inner| inner.starts_with('.'));
+    if !is_in_wrapper {
+        return;
+    }
 
-    // Keep pointing at a literal, unless converting it would change another call's resource.
-    is_in_wrapper && (!conversion.is_literal || supplies_milder_call(changed, &input.module))
+    // A literal cannot be changed through the wrapper's inputs, so the fix still names its place.
+    if conversion.is_literal {
+        call.shares_literal = supplies_milder_change(changed, &input.module);
+    } else {
+        conversion.input = None;
+    }
+}
+
+/// Whether the plan shows every input of the expression, and none holds a retyped value:
+/// `{ port = 80, name = var.name }`.
+fn is_defined_in_module(selected: &Selection, values: &[ConvertedValue]) -> bool {
+    let written = selected.changed.change.written.as_ref();
+    let Some(trace) = written.and_then(|written| written.trace(&selected.lead.path().0)) else {
+        return false;
+    };
+
+    let lacks_values = |constant: &str| {
+        let mut texts = values.iter().map(|value| value.recorded.as_deref());
+        texts.all(|json| json.is_some_and(|json| !has_words(constant, json.trim_matches('"'))))
+    };
+    trace.unset.is_empty()
+        && trace.origins.iter().all(|origin| origin.constant.as_deref().is_some_and(lacks_values))
 }
 
 /// The only module input in the expression of a single value, or else the one that has the value's name.

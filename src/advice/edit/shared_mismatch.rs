@@ -38,15 +38,15 @@ pub fn affected_call(changed: &ChangedAttributes, paths: &[Path]) -> Option<Affe
     let module = own_calls.min_by_key(String::len)?;
 
     Some(AffectedCall {
-        is_wrapper: name_of(own)[module.len()..].starts_with(".module."),
         module,
+        shares_literal: false,
         has_others: others().any(|other| plan.happens(other) == plan.happens(own) && !is_unaffected(other)),
     })
 }
 
 /// Whether the `module` block at this address also supplies a resource with a milder action, through another
 /// call of the wrapper that contains it.
-pub fn supplies_milder_call(changed: &ChangedAttributes, module: &str) -> bool {
+pub fn supplies_milder_change(changed: &ChangedAttributes, module: &str) -> bool {
     let Some(written) = &changed.change.written else { return false };
     let inputs = written.inputs.iter().find(|inputs| inputs.module == module);
     let Some(key) = inputs.and_then(|inputs| inputs.shared_call_key.as_ref()) else { return false };
@@ -57,7 +57,7 @@ pub fn supplies_milder_call(changed: &ChangedAttributes, module: &str) -> bool {
 }
 
 /// Whether the resource has a milder action in another call of its module.
-fn has_milder_call(changed: &ChangedAttributes) -> bool {
+fn is_milder_in_other_call(changed: &ChangedAttributes) -> bool {
     let (plan, own) = (changed.plan, changed.index);
     let Some(block) = plan.shared_block(own) else { return false };
 
@@ -66,6 +66,7 @@ fn has_milder_call(changed: &ChangedAttributes) -> bool {
     others.any(|other| is_milder(plan.happens(*other), plan.happens(own)))
 }
 
+/// Whether an action leaves a resource alone, or updates it where the other replaces it.
 fn is_milder(action: Action, than: Action) -> bool {
     matches!((action, than), (Action::NoOp, _) | (Action::Update, Action::Replace))
 }
@@ -87,8 +88,9 @@ fn outermost_own_call(own: &str, other: &str) -> String {
 }
 
 pub fn other_instances(changed: &ChangedAttributes, paths: &[Path], is_literal: bool) -> OtherInstances {
-    // All calls of a module share a literal, but the state of one may already have its new type.
-    if is_literal && has_milder_call(changed) {
+    // All calls of a local module share a literal, but the state of one may already have its new type. The
+    // calls of an external module can have different versions.
+    if is_literal && !changed.is_external() && is_milder_in_other_call(changed) {
         return OtherInstances::Different;
     }
 

@@ -31,7 +31,7 @@ pub struct SharedBlock {
     /// For each action, the first and the last instance by name. A module that contains both contains every
     /// instance with that action.
     pub extremes: Vec<ChangeId>,
-    /// The actions of the instances, by the `shared_call_key` of each module around them.
+    /// The actions of the instances, by the `shared_call_key` of each enclosing module.
     pub actions_by_call: BTreeMap<String, BTreeSet<Action>>,
 }
 
