@@ -172,8 +172,8 @@ fn protect_other_calls(changed: &ChangedAttributes, conversion: &mut TypeConvers
     }
 }
 
-/// Whether the plan shows every input of the expression, and none holds a retyped value:
-/// `{ port = 80, name = var.name }`.
+/// Whether the plan shows every input that the call passes to the expression, and none holds a retyped value.
+/// That is then a variable's default, or a literal as in `{ port = 80, name = var.name }`.
 fn is_defined_in_module(selected: &Selection, values: &[ConvertedValue]) -> bool {
     let written = selected.changed.change.written.as_ref();
     let Some(trace) = written.and_then(|written| written.trace(&selected.lead.path().0)) else {
@@ -184,8 +184,7 @@ fn is_defined_in_module(selected: &Selection, values: &[ConvertedValue]) -> bool
         let mut texts = values.iter().map(|value| value.recorded.as_deref());
         texts.all(|json| json.is_some_and(|json| !has_words(constant, json.trim_matches('"'))))
     };
-    trace.unset.is_empty()
-        && trace.origins.iter().all(|origin| origin.constant.as_deref().is_some_and(lacks_values))
+    trace.origins.iter().all(|origin| origin.constant.as_deref().is_some_and(lacks_values))
 }
 
 /// The only module input in the expression of a single value, or else the one that has the value's name.
