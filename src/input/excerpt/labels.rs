@@ -9,28 +9,28 @@ use std::collections::BTreeSet;
 
 /// `None` stands for anything but plain text, such as an alias or an expression, which may have any value.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Label {
+pub struct PodLabel {
     key: Option<String>,
     value: Option<String>,
 }
 
-impl Label {
-    pub const ANY: Label = Label { key: None, value: None };
+impl PodLabel {
+    pub const ANY: PodLabel = PodLabel { key: None, value: None };
 
-    pub fn new(key: &str, value: Cursor) -> Label {
+    pub fn new(key: &str, value: Cursor) -> PodLabel {
         if !is_plain(key) {
-            return Label::ANY;
+            return PodLabel::ANY;
         }
-        Label { key: Some(key.to_owned()), value: value.written().filter(|text| is_plain(text)) }
+        PodLabel { key: Some(key.to_owned()), value: value.written().filter(|text| is_plain(text)) }
     }
 
-    pub fn may_be_in(&self, labels: &BTreeSet<Label>) -> bool {
-        if self.key.is_none() || labels.contains(&Label::ANY) {
+    pub fn may_be_in(&self, labels: &BTreeSet<PodLabel>) -> bool {
+        if self.key.is_none() || labels.contains(&PodLabel::ANY) {
             return !labels.is_empty();
         }
 
         // `None` sorts before `Some`, so the unknown value of a key comes first.
-        let unknown_value = Label { key: self.key.clone(), value: None };
+        let unknown_value = PodLabel { key: self.key.clone(), value: None };
         let Some(first) = labels.range(unknown_value..).next().filter(|first| first.key == self.key) else {
             return false;
         };
@@ -39,13 +39,13 @@ impl Label {
 }
 
 /// Reads the members of a map and of its nested maps as labels. No Service selects by a list's elements.
-pub fn labels_in(value: Cursor) -> Vec<Label> {
+pub fn labels_in(value: Cursor) -> Vec<PodLabel> {
     let mut labels = Vec::new();
     let mut pending = vec![value];
     while let Some(map) = pending.pop() {
         for (key, member) in map.members() {
             if !is_hidden_parent(&key) {
-                labels.push(Label::new(&key, member));
+                labels.push(PodLabel::new(&key, member));
             }
             pending.push(member);
         }

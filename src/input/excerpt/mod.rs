@@ -14,7 +14,7 @@ mod pair;
 mod secrets;
 
 pub use header::{DiffSource, KubernetesName, LineDiffHeader};
-pub use labels::{Label, labels_in};
+pub use labels::{PodLabel, labels_in};
 pub use line_diff::{outranks_plan_fragment, outside_hunks};
 pub use loose::read_pasted;
 pub use pair::{Excerpt, ExcerptPair, InputObject, edited_source};

@@ -1,7 +1,7 @@
 //! The result of every excerpt reader.
 
 use super::header::{DiffSource, KubernetesName, LineDiffHeader};
-use super::labels::Label;
+use super::labels::PodLabel;
 use crate::credentials::{SecretEvidence, SecretList};
 use crate::schema::Input;
 use crate::secret_names::NameKind;
@@ -43,7 +43,7 @@ pub struct Excerpt {
     /// For one of those, whether the selector of another may change.
     pub is_beside_selector_edit: bool,
     /// For one of those, the labels that the diff's Services may start to select.
-    pub selected_labels: Rc<BTreeSet<Label>>,
+    pub selected_labels: Rc<BTreeSet<PodLabel>>,
 }
 
 impl Excerpt {

@@ -10,7 +10,7 @@ use super::tree::{HunkNode, HunkTrees};
 use crate::credentials::SecretList;
 use crate::diagnostics::first_of;
 use crate::input::excerpt::header::DiffSource;
-use crate::input::excerpt::labels::Label;
+use crate::input::excerpt::labels::PodLabel;
 use crate::input::excerpt::pair::{Excerpt, ExcerptPair, InputObject, UnreadPart, note};
 use crate::input::excerpt::secrets;
 use crate::schema::Input;
@@ -58,7 +58,8 @@ fn objects_of(
         pairs.push(pair_of(file, file[0].warnings.clone(), source, limits)?);
     }
     let selector_edits = pairs.iter().filter(|pair| may_change_selector(pair)).count();
-    let selected_labels: Rc<BTreeSet<Label>> = Rc::new(pairs.iter().flat_map(newly_selected_labels).gather());
+    let selected_labels: Rc<BTreeSet<PodLabel>> =
+        Rc::new(pairs.iter().flat_map(newly_selected_labels).gather());
 
     let mut objects = Vec::new();
     for (file, pair) in files.iter().zip(pairs) {

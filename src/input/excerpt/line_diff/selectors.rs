@@ -1,6 +1,6 @@
 //! Finds the objects of a line diff that select other pods than before.
 
-use crate::input::excerpt::labels::{Label, labels_in};
+use crate::input::excerpt::labels::{PodLabel, labels_in};
 use crate::input::excerpt::pair::ExcerptPair;
 use crate::syntax::cursor::Cursor;
 use json_diff::json::Document;
@@ -22,14 +22,15 @@ pub fn may_change_selector(object: &ExcerptPair) -> bool {
 }
 
 /// The labels that a Service may start to select: those of a new one, and any key under a hidden parent.
-pub fn newly_selected_labels(object: &ExcerptPair) -> Vec<Label> {
+pub fn newly_selected_labels(object: &ExcerptPair) -> Vec<PodLabel> {
     let [old, new] = &object.documents;
     if !is_service(object) {
         return Vec::new();
     }
 
     let hidden_parents = object.excerpt.hidden_parents.iter().filter_map(|path| path.find(new));
-    let mut labels: Vec<Label> = hidden_parents.flat_map(|node| labels_in(Cursor::at(new, node))).collect();
+    let mut labels: Vec<PodLabel> =
+        hidden_parents.flat_map(|node| labels_in(Cursor::at(new, node))).collect();
     if is_absent(old) {
         labels.extend(selectors(new).flat_map(labels_of_selector));
     }
@@ -37,8 +38,8 @@ pub fn newly_selected_labels(object: &ExcerptPair) -> Vec<Label> {
 }
 
 /// A selector that is not a map is an alias or a template expression, and may select any label.
-fn labels_of_selector(selector: Cursor) -> Vec<Label> {
-    if selector.is_map() { labels_in(selector) } else { vec![Label::ANY] }
+fn labels_of_selector(selector: Cursor) -> Vec<PodLabel> {
+    if selector.is_map() { labels_in(selector) } else { vec![PodLabel::ANY] }
 }
 
 fn is_service(ExcerptPair { documents: [_, new], excerpt, .. }: &ExcerptPair) -> bool {
