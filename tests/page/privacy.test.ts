@@ -136,7 +136,9 @@ test.each(PAGES)("%s sends nothing to its own host or another", async (file) => 
   const page = await context.newPage();
   const control = await context.newPage();
   await control.goto(address);
-  await page.goto(`${site.url}${file}`, { waitUntil: "networkidle" });
+  // On a busy machine, the network can be idle before the parser has reached the page's own scripts.
+  await page.goto(`${site.url}${file}`, { waitUntil: "load" });
+  await page.waitForLoadState("networkidle");
   site.requests.length = 0;
   reached.length = 0;
   for (const host of [site.url, address]) await tryToSend(page, host);
