@@ -10,7 +10,10 @@ import { snippetsOf } from "./edit.js";
 import type { AdviceContext, Wording } from "./template.js";
 
 const IF_OTHERS_UNCHANGED = "If other instances are unchanged, convert only this one's value.";
-const IF_NO_INPUT = "If no input supplies the value, convert it for this instance only.";
+const IF_INPUT_SHARED =
+  "If an unchanged resource also uses that input, convert the value for this instance only.";
+const IF_NO_INPUT_OR_SHARED =
+  "If no input supplies the value, or an unchanged resource also uses that input, convert the value for this instance only.";
 const IN_OTHER_CALLS = "Do the same in the other calls that have this mismatch.";
 const PIN_MODULE = "If you did not change that input, pin the previous version of the module.";
 const BUILDER = "the template or function that builds the string";
@@ -57,8 +60,8 @@ function conversionWording(conversion: TypeConversion, context: AdviceContext): 
 
   if (place) {
     const { text, more } = throughInput(conversion, place, context);
-    const ifNoInput = input === null && !context.target.isExternal && IF_NO_INPUT;
-    return { text: sentences(text, ifNoInput, call?.hasOthers && IN_OTHER_CALLS), more, snippets };
+    const exception = inputException(conversion, context);
+    return { text: sentences(text, call?.hasOthers && IN_OTHER_CALLS, exception), more, snippets };
   }
 
   if (otherInstances === "different") {
@@ -87,6 +90,12 @@ function throughInput(
 
   const alternative = target.isExternal ? PIN_MODULE : tool.conversions?.ofExpression;
   return { text: `${writeText(values)} through ${input}.`, more: !isLiteral && alternative };
+}
+
+/** Unless the caller wrote the new type, the input may be unchanged, and other resources may depend on it. */
+function inputException({ input, isLiteral }: TypeConversion, { target }: AdviceContext): string | false {
+  if (isLiteral || target.isExternal) return false;
+  return input === null ? IF_NO_INPUT_OR_SHARED : IF_INPUT_SHARED;
 }
 
 function ofConstant({ values, isInCollection }: TypeConversion, { tool }: AdviceContext): Prose {
