@@ -137,7 +137,7 @@ fn constant_edit(selected: &Selection, paths: &[Path], conversion: &TypeConversi
 fn locate_input(selected: &Selection, conversion: &mut TypeConversion) {
     let needs_input = conversion.call.is_some() && !is_defined_in_module(selected, &conversion.values);
 
-    let Some((EditSource { block, name, .. }, constant)) = common_argument(selected) else {
+    let Some((argument, constant)) = common_argument(selected) else {
         if needs_input {
             conversion.input = referenced_input(selected, &conversion.values);
         }
@@ -148,12 +148,38 @@ fn locate_input(selected: &Selection, conversion: &mut TypeConversion) {
         has_new_types(selected, constant, &conversion.values) && !was_passed_before(selected, constant)
     });
 
-    if written_by_caller.is_some() || selected.changed.is_external() || needs_input {
+    let is_place_to_edit = written_by_caller.is_some()
+        || selected.changed.is_external()
+        || (needs_input && supplies_values(selected, &argument, &conversion.values));
+    if is_place_to_edit {
         conversion.is_literal = written_by_caller.is_some();
         conversion.is_in_collection =
             written_by_caller.is_some_and(|constant| constant.raw(constant.root()).starts_with(['{', '[']));
-        conversion.input = Some(EditedInput { module: block, name });
+        conversion.input = Some(EditedInput { module: argument.block, name: argument.name });
+    } else if needs_input {
+        conversion.input = referenced_input(selected, &conversion.values);
     }
+}
+
+/// Whether the input is the only one in the expression, or visibly holds every value. `common_argument` rules
+/// out an input that an unchanged resource uses, so it can return `name` for a retyped `port` in
+/// `{ port = var.port, name = var.name }`.
+fn supplies_values(selected: &Selection, argument: &EditSource, values: &[ConvertedValue]) -> bool {
+    let written = selected.changed.change.written.as_ref();
+    let Some(trace) = written.and_then(|written| written.trace(&selected.lead.path().0)) else {
+        return false;
+    };
+
+    let (own, others): (Vec<_>, Vec<_>) =
+        trace.origins.iter().partition(|origin| origin.argument.as_ref() == Some(argument));
+    let is_only_input =
+        others.is_empty() && !trace.has_untraced_inputs && trace.unset.iter().all(|unset| unset == argument);
+
+    let is_held = |json: &str| {
+        let mut constants = own.iter().filter_map(|origin| origin.constant.as_deref());
+        constants.any(|constant| has_words(constant, json.trim_matches('"')))
+    };
+    is_only_input || values.iter().all(|value| value.recorded.as_deref().is_some_and(is_held))
 }
 
 /// Keeps the fix from changing an input that is set inside a wrapper, if an unaffected call may use it too.
