@@ -156,8 +156,6 @@ fn locate_input(selected: &Selection, conversion: &mut TypeConversion) {
         conversion.is_in_collection =
             written_by_caller.is_some_and(|constant| constant.raw(constant.root()).starts_with(['{', '[']));
         conversion.input = Some(EditedInput { module: argument.block, name: argument.name });
-    } else if needs_input {
-        conversion.input = referenced_input(selected, &conversion.values);
     }
 }
 
@@ -175,11 +173,13 @@ fn supplies_values(selected: &Selection, argument: &EditSource, values: &[Conver
     let is_only_input =
         others.is_empty() && !trace.has_untraced_inputs && trace.unset.iter().all(|unset| unset == argument);
 
-    let is_held = |json: &str| {
-        let mut constants = own.iter().filter_map(|origin| origin.constant.as_deref());
-        constants.any(|constant| has_words(constant, json.trim_matches('"')))
-    };
-    is_only_input || values.iter().all(|value| value.recorded.as_deref().is_some_and(is_held))
+    let constants = || own.iter().filter_map(|origin| origin.constant.as_deref());
+    is_only_input || values.iter().all(|value| constants().any(|constant| holds(constant, value)))
+}
+
+/// Whether a constant has the value, in any type. A hidden value is never found.
+fn holds(constant: &str, value: &ConvertedValue) -> bool {
+    value.recorded.as_deref().is_some_and(|json| has_words(constant, json.trim_matches('"')))
 }
 
 /// Keeps the fix from changing an input that is set inside a wrapper, if an unaffected call may use it too.
@@ -225,9 +225,12 @@ fn referenced_input(selected: &Selection, values: &[ConvertedValue]) -> Option<E
 
     let arguments = || trace.origins.iter().map(|origin| origin.argument.as_ref());
     let is_only = |argument: &EditSource| is_fully_traced && arguments().all(|other| other == Some(argument));
-    let found = arguments()
-        .flatten()
-        .find(|argument| (is_unique_key && argument.name == key) || is_only(argument))?;
+    let may_hold_value = |constant: Option<&str>| constant.is_none_or(|constant| holds(constant, value));
+    let found = trace.origins.iter().find_map(|origin| {
+        let argument = origin.argument.as_ref()?;
+        let is_namesake = is_unique_key && argument.name == key && may_hold_value(origin.constant.as_deref());
+        (is_namesake || is_only(argument)).then_some(argument)
+    })?;
     Some(EditedInput { module: found.block.clone(), name: found.name.clone() })
 }
 
