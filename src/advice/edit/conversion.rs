@@ -225,12 +225,17 @@ fn referenced_input(selected: &Selection, values: &[ConvertedValue]) -> Option<E
 
     let arguments = || trace.origins.iter().map(|origin| origin.argument.as_ref());
     let is_only = |argument: &EditSource| is_fully_traced && arguments().all(|other| other == Some(argument));
-    let may_hold_value = |constant: Option<&str>| constant.is_none_or(|constant| holds(constant, value));
-    let found = trace.origins.iter().find_map(|origin| {
+    let (found, constant) = trace.origins.iter().find_map(|origin| {
         let argument = origin.argument.as_ref()?;
-        let is_namesake = is_unique_key && argument.name == key && may_hold_value(origin.constant.as_deref());
-        (is_namesake || is_only(argument)).then_some(argument)
+        let is_candidate = (is_unique_key && argument.name == key) || is_only(argument);
+        is_candidate.then_some((argument, origin.constant.as_deref()))
     })?;
+
+    // If the name misleads once, another input of that name is no better a guess.
+    let is_other_constant = constant.is_some_and(|constant| !holds(constant, value));
+    if is_other_constant && !is_only(found) {
+        return None;
+    }
     Some(EditedInput { module: found.block.clone(), name: found.name.clone() })
 }
 
