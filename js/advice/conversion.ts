@@ -92,7 +92,7 @@ function throughInput(
   return { text: `${writeText(values)} through ${input}.`, more: !isLiteral && alternative };
 }
 
-/** Unless the caller wrote the new type, the input may be unchanged, and other resources may depend on it. */
+/** An input may be unchanged and used elsewhere. A literal of the new type is assumed to be the edit. */
 function inputException({ input, isLiteral }: TypeConversion, { target }: AdviceContext): string | false {
   if (isLiteral || target.isExternal) return false;
   return input === null ? IF_NO_INPUT_OR_SHARED : IF_INPUT_SHARED;

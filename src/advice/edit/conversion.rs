@@ -231,7 +231,7 @@ fn referenced_input(selected: &Selection, values: &[ConvertedValue]) -> Option<E
         is_candidate.then_some((argument, origin.constant.as_deref()))
     })?;
 
-    // If the name misleads once, another input of that name is no better a guess.
+    // Check only the first match, because a wrapper can have an unrelated input with the same name.
     let is_other_constant = constant.is_some_and(|constant| !holds(constant, value));
     if is_other_constant && !is_only(found) {
         return None;
