@@ -41,6 +41,7 @@ import {
   type RowOptions,
   resourceRow,
 } from "./rows.js";
+import { spuriousTitle } from "./spurious-title.js";
 import type { CardKind, CardPart, CardView, RowSlot, RowView } from "./types.js";
 
 /** A larger graph is harder to read than the indented rows. */
@@ -162,10 +163,11 @@ export class StackCards {
       return { card, slots: this.#slots(resources, group, () => ({ view, remarks: view.notes })) };
     }
 
+    const title = spuriousTitle(group.roots, view);
     const card = {
-      ...this.#card("cause", headingOf(view)),
+      ...this.#card("cause", title ?? headingOf(view)),
       totals: totalsLabel(membersOf(group)),
-      notes: nonEmpty(view.assessment, ...view.notes, elsewhereNote(group, resources)),
+      notes: nonEmpty(title ? [] : view.assessment, ...view.notes, elsewhereNote(group, resources)),
       advice,
       faultyDiff: faultyDiffOf(group.roots[0]),
       graph: graphOf(view),

@@ -106,11 +106,16 @@ function fateOf(resource: Resource): string {
   return resource.deferred === null ? fate : `${fate} in a later run`;
 }
 
-/** For example "6 destructive changes in `module.alb`; 4 look avoidable". */
+/**
+ * For example "6 destructive changes in `module.alb`; 4 look avoidable". If one of them may hold data, the title
+ * names only that one, and leaves the count to the totals below it.
+ */
 function destructionText(resources: readonly Resource[], risks: Risks): RichText {
   const [first] = resources;
-  if (first && resources.length === 1)
-    return rich`${code(displayName(first))} ${fateOf(first)}${avoidableText(resources)}`;
+  const store = [...(risks.get("protected") ?? []), ...(risks.get("unknown") ?? [])].find(isLost);
+  const named = resources.length === 1 ? first : store;
+  if (named) return rich`${code(displayName(named))} ${fateOf(named)}${avoidableText([named])}`;
+
   const outcomes = resources.map(happensTo);
   const noun = outcomes.every(({ action }) => action === "replace") ? "replacement" : "destructive change";
   const possible = outcomes.filter(({ certainty }) => certainty === "possible").length;
@@ -118,10 +123,6 @@ function destructionText(resources: readonly Resource[], risks: Risks): RichText
     possible === resources.length
       ? pluralize(possible, `possible ${noun}`)
       : `${possible > 0 ? "Up to " : ""}${pluralize(resources.length, noun)}`;
-
-  const store = [...(risks.get("protected") ?? []), ...(risks.get("unknown") ?? [])].find(isLost);
-  if (store)
-    return rich`${code(displayName(store))} ${fateOf(store)}, among ${count.toLowerCase()}${avoidableText(resources)}`;
 
   const module = outermostModule(first?.address ?? "");
   const isInModule = module !== "" && resources.every(({ address }) => outermostModule(address) === module);
