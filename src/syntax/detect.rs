@@ -25,7 +25,7 @@ pub fn fence(text: &str) -> Option<Fence<'_>> {
 pub fn is_yaml(text: &str) -> bool {
     let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
     let Some(first) = lines.next() else { return false };
-    if matches!(first.split(' ').next(), Some("---" | "%YAML" | "-")) {
+    if matches!(first.split(' ').next(), Some("---" | "%YAML" | "-" | "!!map" | "!!seq")) {
         return true;
     }
 

@@ -34,5 +34,8 @@ fn with_anchors(member: &str) -> String {
     for name in names.filter(|name| !name.is_empty() && !name.starts_with('.')) {
         text.extend(["- &", name, " \"*", name, ALIAS, "\"\n"]);
     }
-    text + &member.replace(" <<: *", " \"<<\": *").replace(" <<: [*", " \"<<\": [*")
+    text + &member
+        .replace("!!merge <<:", "<<:")
+        .replace(" <<: *", " \"<<\": *")
+        .replace(" <<: [*", " \"<<\": [*")
 }

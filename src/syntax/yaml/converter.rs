@@ -134,6 +134,11 @@ impl YamlConverter<'_> {
         anchor: usize,
         tag: Option<&Tag>,
     ) -> Result<(), Problem> {
+        // yq and yamlfmt write this tag on every `<<`, even one that is a value. It overrides quotes.
+        if content == "<<" && tag.and_then(core_name) == Some("merge") {
+            return self.scalar(content, true, anchor, None);
+        }
+
         let is_bare = is_plain && tag.is_none();
         let is_file = self.is_file();
         // Text copied from a web page would silently lose its structure.

@@ -55,6 +55,11 @@ pub fn to_spelled_json(text: &str) -> Result<String, Problem> {
     YamlConverter::convert(text, YamlMode::Spelled).map(|writer| writer.json)
 }
 
+/// Removes the tag from a line that starts with `!!merge <<`, which is how yq and yamlfmt write `<<`.
+pub fn without_merge_tag(line: &str) -> &str {
+    line.strip_prefix("!!merge ").filter(|rest| rest.starts_with("<<")).unwrap_or(line)
+}
+
 /// How the input spells a number or a Boolean, if not as JSON does: `off`, `0644`, `True` or `0x1F`.
 pub fn other_spelling(value: Cursor<'_>) -> Option<&str> {
     let spelling = value.spelling()?;

@@ -290,6 +290,7 @@ impl<'h, 't> YamlItems<'h, 't> {
 
 /// A key, and the text after its colon. If the line `may_be_text`, only a single word counts as a key.
 fn yaml_key(text: &str, may_be_text: bool) -> Option<(String, &str)> {
+    let text = yaml::without_merge_tag(text);
     let (key, value) = match text.chars().next()? {
         '"' => quoted_key(text)?,
         '\'' => text[1..].split_once("':").map(|(key, value)| (key.replace("''", "'"), value))?,

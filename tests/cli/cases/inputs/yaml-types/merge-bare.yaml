@@ -1,0 +1,9 @@
+base: &base
+  size: 1
+extra: &extra {zone: a}
+web:
+  <<: *base
+  name: web
+jobs:
+  - {<<: [*base, *extra]}
+operator: <<

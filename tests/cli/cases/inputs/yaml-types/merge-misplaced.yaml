@@ -1,0 +1,2 @@
+web:
+  !!merge name: web
