@@ -97,7 +97,7 @@ impl SiblingElements {
         }
     }
 
-    /// A unique declared key, or else a unique name, or else the shortest unique scalar.
+    /// A unique declared key, or else a unique name or `id`, or else the shortest unique scalar.
     fn best_selector(&self, members: &[PlainSetting], keys: &[String], element: Cursor) -> Option<usize> {
         if self.length == 1 && !self.is_excerpt && !is_named_value(element) {
             return None;
@@ -113,7 +113,13 @@ impl SiblingElements {
                 && (!needs_name || name_rank(member.name()).is_some())
         };
         let rank = |member: &PlainSetting| {
-            (!is_key(member), name_rank(member.name()).unwrap_or(usize::MAX), member.value.json().len())
+            let is_id = member.name().eq_ignore_ascii_case("id");
+            (
+                !is_key(member),
+                name_rank(member.name()).unwrap_or(usize::MAX),
+                !is_id,
+                member.value.json().len(),
+            )
         };
         (0..members.len())
             .filter(|index| qualifies(&members[*index]))
