@@ -4,6 +4,7 @@ use super::explanation::RuleSuggestion;
 use crate::diff::compare;
 use crate::diff::decide::{NewIs, PlanMetadata, SiteContext};
 use crate::diff::equivalence::{is_arm_expression, is_service_mask};
+use crate::model::engine_keys::is_pulumi_metadata;
 use crate::normalize;
 use crate::rules::{Scope, Word};
 use crate::schema::{Cause, Classification, Grade, OldIs};
@@ -91,18 +92,15 @@ pub fn of_place(context: &SiteContext) -> Cause {
     }
 }
 
-/// The prefix of the tool's internal keys.
-const BOOKKEEPING: &str = "__";
-
 /// A substring of every provider URN.
 const PROVIDER: &str = "::pulumi:providers:";
 
-/// The path of the internal metadata that contains a difference: a key that starts with `__`, or a provider URN.
+/// The path of the internal metadata that contains a difference: one of Pulumi's own keys, or a provider URN.
 pub fn bookkeeping(context: &SiteContext) -> Option<Path> {
-    if context.has_key(&is_bookkeeping_key) {
+    if context.has_key(&is_pulumi_metadata) {
         let Path(mut steps) = context.path();
         let record =
-            steps.iter().position(|step| matches!(step, Step::Key(key) if is_bookkeeping_key(key)))?;
+            steps.iter().position(|step| matches!(step, Step::Key(key) if is_pulumi_metadata(key)))?;
         steps.truncate(record + 1);
         return Some(Path(steps));
     }
@@ -112,10 +110,6 @@ pub fn bookkeeping(context: &SiteContext) -> Option<Path> {
     let are_providers =
         is_provider(context.documents.old, context.old) && is_provider(context.documents.new, context.new);
     are_providers.then(|| context.path())
-}
-
-fn is_bookkeeping_key(key: &str) -> bool {
-    key.starts_with(BOOKKEEPING)
 }
 
 /// The cause implied by the keyword that resolves the difference.

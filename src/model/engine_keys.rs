@@ -25,3 +25,13 @@ pub fn is_engine_key(key: &str) -> bool {
 pub fn is_engine_key_in_state(key: &str) -> bool {
     is_engine_key(key) || key == PRIVATE_STATE
 }
+
+/// What the Kubernetes and native providers record in the state, beside the outputs.
+const PROVIDER_RECORDS: [&str; 4] =
+    ["__inputs", "__initialApiVersion", "__fieldManager", "__createBeforeDelete"];
+
+/// Whether Pulumi or one of its providers adds a key. Other tools start real settings with `__` too, as in
+/// Prometheus's `__metrics_path__`.
+pub fn is_pulumi_metadata(key: &str) -> bool {
+    is_engine_key_in_state(key) || PROVIDER_RECORDS.contains(&key) || key.starts_with("__pulumi")
+}

@@ -6,6 +6,7 @@ use super::ReviewedPlan;
 use crate::diagnostics::first_of;
 use crate::diff::decide::limits;
 use crate::explain;
+use crate::model::engine_keys::is_pulumi_metadata;
 use crate::model::{ChangeValues, LoggedCall, PulumiDetails, ResourceChange, Section, SideSpans};
 use crate::plan::evaluate::resource::DependencyEffects;
 use crate::plan::id::ChangeId;
@@ -169,8 +170,7 @@ fn value_changes(reviewed: &ReviewedResource) -> Vec<ValueChange> {
     };
     let contexts = reviewed.decision().contexts(|_| true);
     let changed = contexts.filter(|(decision, context)| {
-        is_change(decision.classification, context.site.kind)
-            && !context.has_key(&|key| key.starts_with("__"))
+        is_change(decision.classification, context.site.kind) && !context.has_key(&is_pulumi_metadata)
     });
     let change = |context| {
         let masked = reviewed.explained.masking.unrevealed_reason(&context);

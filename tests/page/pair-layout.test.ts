@@ -137,3 +137,14 @@ test("the members of a shared wrapper are the top-level rows, and rules keep the
     "*": { "server.zone": "immutable", "server.disks[*].size": "increase-only" },
   });
 });
+
+test("edits that leave the replacement in place get no workaround and no button", async () => {
+  await shown.compare(
+    '{"network": "vpc-main", "groups": ["web", "ssh"]}',
+    '{"network": {"id": "vpc-main", "cidr": "10.0.0.0/16"}, "groups": ["ssh", "web"]}',
+    '{"*": {"network": ["ref", "immutable"], "groups": "set"}}',
+  );
+
+  expect(await page.locator(".remedy p > b").allInnerTexts()).toEqual(["Fix:"]);
+  expect(await page.locator(".remedy button").count()).toBe(0);
+});
