@@ -5,6 +5,7 @@
 import type { FixedProperty, Situation } from "../generated/types.js";
 import type { Prose } from "../model/fix.js";
 import { namesIn, sentences } from "../text/phrases.js";
+import { ACTIONS } from "./actions.js";
 import { writeText } from "./conversion.js";
 import { editing } from "./edit.js";
 import { PREVIEWS } from "./previews.js";
@@ -22,10 +23,15 @@ const HIDES_ROTATION = "Skipping a secret in `diff` would hide its rotation.";
 const it = (properties: readonly FixedProperty[]): string => (properties.length > 1 ? "them" : "it");
 
 export const DYNAMIC = {
+  RequestedOrOutput: (_, context) => ({
+    ...ACTIONS.Requested({ name: "Requested" }, context),
+    more: `If you did not request it, skip the output \`id\` in ${DIFF}.`,
+  }),
   OwnDiff: (situation, context) => {
     const { rewritten, unreturned, outputs, securityOutputs, equal, rivals, hasCode, hasSecret } = situation;
     const [first, ...others] = [
       rewritten.length > 0 && normalizing(situation, context),
+      situation.otherValues.length > 0 && equating(situation),
       unreturned.length > 0 && returning(unreturned, hasSecret, context),
       outputs.length > 0 && skipping(outputs),
       equal.length > 0 && comparing(equal),
@@ -88,8 +94,7 @@ function normalizing(situation: OwnDiff, context: AdviceContext): Prose {
     ? `If you did not edit ${names}, ${inState}.`
     : `You did not change ${names}, but ${inState}.`;
 
-  const alsoFor = otherMismatches.length > 0 ? `, also for ${namesIn(otherMismatches)}` : "";
-  const fix = `Normalize both sides in ${DIFF}${alsoFor}`;
+  const fix = normalizeText(otherMismatches);
   const workaround = clause(workaroundText(situation, context));
   if (isEquivalent) {
     const condition = mayBeEdited
@@ -101,6 +106,31 @@ function normalizing(situation: OwnDiff, context: AdviceContext): Prose {
   // The other form may be drift, such as reordered rules, which the workaround would adopt.
   const alternative = workaround && `, or ${workaround} if you cannot edit the provider`;
   return { reading, text: `If the forms mean the same, ${clause(fix)}${alternative}.`, more: REVERTS_DRIFT };
+}
+
+/** No rule equates the values, so only the user can tell a rewrite from drift. */
+function equating({ otherValues, canKeepLiveValues, rewritten, otherMismatches }: OwnDiff): Prose {
+  const names = namesIn(otherValues);
+  const [held, live, stored] =
+    otherValues.length > 1
+      ? ["other values", "values", "their values"]
+      : ["another value", "value", "its value"];
+  // The advice on the rewritten inputs comes first, and has named the other mismatches.
+  const fix = normalizeText(rewritten.length > 0 ? [] : otherMismatches);
+
+  return {
+    reading: `You did not change ${names}, but the state holds ${held}.`,
+    text: `If the values mean the same, ${clause(fix)}.`,
+    more: sentences(
+      REVERTS_DRIFT,
+      canKeepLiveValues && `To keep the live ${live} instead, set ${names} to ${stored} in state.`,
+    ),
+  };
+}
+
+function normalizeText(otherMismatches: FixedProperty[]): string {
+  const alsoFor = otherMismatches.length > 0 ? `, also for ${namesIn(otherMismatches)}` : "";
+  return `Normalize both sides in ${DIFF}${alsoFor}`;
 }
 
 /** Without a snippet, so that the workaround does not look like the fix. */

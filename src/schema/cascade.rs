@@ -23,7 +23,8 @@ pub struct Because {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(test, ts(as = "Option<bool>", optional))]
     pub probable: bool,
-    /// Present if a dynamic provider compares the property with its state, and nothing shows an edit of it.
+    /// Present if a dynamic provider compares the property with its state, and nothing shows an edit of it. On a
+    /// `request`, the provider may instead have compared the state's `id`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(test, ts(as = "Option<bool>", optional))]
     pub from_state: bool,
@@ -75,6 +76,8 @@ words! { (test)
         Dependency = "dependency",
         /// The last create or update failed.
         Incomplete = "incomplete",
+        /// An earlier update deleted the object, and failed to create its replacement.
+        AlreadyDeleted = "already-deleted",
         /// Only the address changes.
         Moved = "moved",
         /// A likely undeclared rename: the object is deleted at one address and created at another.

@@ -3,6 +3,8 @@
 import { describe, expect, test } from "vitest";
 import { toMarkdown, toText } from "whyreplace";
 import { adviceOf } from "#package/bridge/source.js";
+import { isAvoidable } from "#package/model/actions.js";
+import { faultyDiffOf } from "#package/view/document/faulty-diff.js";
 import { becauseText } from "#package/view/plan/change/because.js";
 import { plainText } from "#package/view/rich-text.js";
 import { preview } from "../support/pulumi-preview.js";
@@ -23,6 +25,12 @@ testRules({
     source,
     right: () => preview({ old: { size: 3 }, state: { size: "3" }, forces: ["size"] }),
     nearMiss: () => preview({ old: { size: "3" }, now: { size: 3 }, forces: ["size"] }),
+  },
+  "dynamic::requested_or_output": {
+    situation: "RequestedOrOutput",
+    source,
+    right: () => preview({ old: { size: 3 }, state: { size: 3, id: "t-1" }, forces: ["id"] }),
+    nearMiss: () => preview({ old: { size: 3 }, forces: ["id"] }),
   },
   "dynamic::updated_code": {
     situation: "ProviderCode",
@@ -68,6 +76,79 @@ describe("a forcing key that only the state has", () => {
       outputs: [{ steps: ["created"] }],
       securityOutputs: [],
     });
+  });
+});
+
+describe("the forcing key id", () => {
+  const walked = { old: { size: 3 }, state: { size: "3", id: "t-1" } };
+
+  test("is an output beside another key", () => {
+    const resource = resourceOf({ ...walked, forces: ["id", "size"] });
+    expect(resource.because.map(({ event }) => event)).not.toContain("request");
+    expect(adviceOf(resource)[0]?.situation).toMatchObject({
+      rewritten: [{ steps: ["size"] }],
+      outputs: [{ steps: ["id"] }],
+    });
+  });
+
+  test("has both readings if it is alone", () => {
+    const resource = resourceOf({ ...walked, forces: ["id"] });
+    expect(resource.because[0]).toMatchObject({ event: "request", fromState: true });
+    expect(faultyDiffOf(resource)).not.toBeNull();
+  });
+
+  test("is only a request if the provider is not dynamic", () => {
+    const resource = resourceOf({ ...walked, type: "aws:sqs/queue:Queue", forces: ["id"] });
+    expect(adviceOf(resource)[0]?.situation.name).toBe("Requested");
+  });
+});
+
+describe("an unchanged input for which the state holds another value", () => {
+  const stepOf = (key: string, input: unknown, stored: unknown) => ({
+    old: { [key]: input },
+    state: { [key]: stored },
+    forces: [key],
+  });
+
+  test.each([
+    ["eu", "eu-central-1", true],
+    ["Order Events", "order-events", true],
+    ["high", 3, false],
+    ["off", 0, false],
+    [["b", "a"], "b,a", false],
+    ["b,a", ["b", "a"], false],
+    ["eu", { region: "eu-1", tier: 2 }, false],
+  ])("gets conditional advice on diff: %j stored as %j", (input, stored, canKeepLiveValues) => {
+    const resource = resourceOf(stepOf("zone", input, stored));
+    expect(adviceOf(resource)[0]).toMatchObject({
+      when: "if-unintended",
+      situation: { otherValues: [{ steps: ["zone"] }], canKeepLiveValues },
+    });
+    expect(resource.because).toMatchObject([{ by: "local", fromState: true }]);
+    expect(isAvoidable(resource)).toBe(false);
+    expect(faultyDiffOf(resource)).not.toBeNull();
+  });
+
+  test.each([
+    ["two numbers", stepOf("size", 3, 12)],
+    ["two numbers, one in quotes", stepOf("size", 3, "12")],
+    ["two Booleans", stepOf("compacted", true, false)],
+    ["a security setting", stepOf("acl", "private", "public-read")],
+    ["an address range", stepOf("source", "10.0.0.0/8", "0.0.0.0/0")],
+    ["a key that forces nothing", { old: { zone: "eu" }, state: { zone: "eu-central-1" } }],
+  ])("is drift for %s", (_, step) => {
+    const resource = resourceOf(step);
+    expect(resource.because).toMatchObject([{ by: "remote" }]);
+    expect(faultyDiffOf(resource)).toBeNull();
+  });
+
+  test("is advised on beside a type mismatch", () => {
+    const step = {
+      old: { size: 3, zone: "eu" },
+      state: { size: "3", zone: "eu-1" },
+      forces: ["size", "zone"],
+    };
+    expect(resourceOf(step).fixes[0]?.text).toMatchSnapshot();
   });
 });
 

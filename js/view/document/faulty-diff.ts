@@ -9,10 +9,13 @@ import type { ResourceLink } from "./types.js";
 
 /** A security setting that only the state has is no fault of `diff`: someone may have added it by hand. */
 function correctsDiff(situation: Situation): boolean {
-  if (situation.name !== "OwnDiff") return situation.name === "Unreturned";
+  if (situation.name !== "OwnDiff") return ["Unreturned", "RequestedOrOutput"].includes(situation.name);
 
-  const { rewritten, unreturned, outputs, equal, hasCode } = situation;
-  return hasCode || [rewritten, unreturned, outputs, equal].some((properties) => properties.length > 0);
+  const { rewritten, otherValues, unreturned, outputs, equal, hasCode } = situation;
+  return (
+    hasCode ||
+    [rewritten, otherValues, unreturned, outputs, equal].some((properties) => properties.length > 0)
+  );
 }
 
 /** Null unless the advice is to correct the resource's `diff`, and the input has both of its arguments. */

@@ -3,27 +3,32 @@
 //! ```text
 //! old input   state    new input   fault of `diff`
 //! 3           "3"      3           Rewritten
+//! "eu"        "eu-1"   "eu"        OtherValue
 //! 3           absent   3           Unreturned
 //! absent      "arn:a"  absent      Output
 //! [1]         [1]      [1]         Equal
 //! 3           "3"      4           none: the user edited it
 //! ```
 
+use super::events;
 use crate::advice::attributes::{ChangedAttributes, editable};
 use crate::advice::edit::{conversion, restore};
 use crate::advice::situation::{Advice, Situation};
-use crate::advice::subject::properties_at;
+use crate::advice::subject::{Subject, properties_at};
 use crate::model::engine_keys::PROVIDER_CODE;
 use crate::plan::{CausalAttribute, Diagnosis, InputChange};
 use crate::report::AssessedDifference;
 use crate::schema::{Cause, Classification, FixedProperty, OldIs};
 use json_diff::path::Step;
+use json_diff::pulumi_value::type_of;
 
 /// Why `diff` finds a difference that nobody made.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum DiffFault {
     /// The state has another form of the input.
     Rewritten,
+    /// The state has a value that no rule equates with the input. It may be another form, or drift.
+    OtherValue,
     Unreturned,
     /// Only the state has ever had the key.
     Output,
@@ -66,6 +71,8 @@ pub fn own_diff(changed: &ChangedAttributes) -> Option<Advice> {
 
     let situation = Situation::OwnDiff {
         rewritten: named(DiffFault::Rewritten),
+        other_values: named(DiffFault::OtherValue),
+        can_keep_live_values: having(DiffFault::OtherValue).all(|each| has_one_type(changed, each)),
         unreturned: named(DiffFault::Unreturned),
         outputs: named(DiffFault::Output),
         security_outputs: named(DiffFault::SecurityOutput),
@@ -82,6 +89,14 @@ pub fn own_diff(changed: &ChangedAttributes) -> Option<Advice> {
     let may_be_drift = having(DiffFault::SecurityOutput).next().is_some();
     let is_certain = selected.are_spurious() && !analysis.has_weak_cause && !may_be_drift;
     Some(selected.fix(situation, is_certain).recurring())
+}
+
+/// Whether the state's value has the input's type. Otherwise, the service may refuse it as an input.
+fn has_one_type(changed: &ChangedAttributes, attribute: &CausalAttribute) -> bool {
+    let documents = &changed.reviewed.documents;
+    let [old, new] = [&documents.old, &documents.new]
+        .map(|side| attribute.path().find(side).map(|node| type_of(side, node)));
+    old == new
 }
 
 fn is_hidden(difference: &AssessedDifference) -> bool {
@@ -122,7 +137,10 @@ fn fault_of(changed: &ChangedAttributes, attribute: &CausalAttribute) -> Option<
     if attribute.diagnosis == Diagnosis::NoVisibleChange {
         return Some(DiffFault::Equal);
     }
-    attribute.differs_in_form().then_some(DiffFault::Rewritten)
+    if attribute.differs_in_form() {
+        return Some(DiffFault::Rewritten);
+    }
+    attribute.may_be_rewritten.then_some(DiffFault::OtherValue)
 }
 
 fn output_fault(attribute: &CausalAttribute) -> Option<DiffFault> {
@@ -133,6 +151,14 @@ fn output_fault(attribute: &CausalAttribute) -> Option<DiffFault> {
     }
 
     Some(if attribute.is_security_setting { DiffFault::SecurityOutput } else { DiffFault::Output })
+}
+
+/// The only forcing key is `id`, and the state has such an output. A request and a `diff` that walks the state both give that.
+pub fn requested_or_output(subject: &Subject) -> Option<Advice> {
+    if !subject.change.pulumi.may_compare_id {
+        return None;
+    }
+    Some(Advice { situation: Situation::RequestedOrOutput {}, ..events::requested(subject)? })
 }
 
 /// An update changes only the provider's serialized code.

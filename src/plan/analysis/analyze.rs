@@ -28,6 +28,7 @@ use super::causal::causal_differences;
 use super::diagnosis::Diagnoser;
 use super::drift::Drift;
 use super::grouping::grouping_keys;
+use super::other_values::may_be_rewritten;
 use super::reassess::{is_generated, mark_moved_values, shared_doubt};
 use super::weak_evidence::{drop_unproven_changes, drop_weak_causes, is_replaced_by_option};
 use crate::diff::decide::limits;
@@ -167,8 +168,8 @@ impl ReviewedPlan {
                 && difference.really_changes() == ReallyChanges::Yes
                 && difference.property() != PROVIDER_CODE
                 && !(change.is_dynamic() && value(&documents.new) == Some("null"));
-            let reverts_drift = differs_from_state
-                || drift.as_ref().is_some_and(|drift| drift.is_reverted(&difference, &documents.new, &asked));
+            let has_listed_drift =
+                drift.as_ref().is_some_and(|drift| drift.is_reverted(&difference, &documents.new, &asked));
 
             let marker = change.tool.public_parameter;
             let has_public_parameter = marker.is_some_and(|marker| {
@@ -176,7 +177,9 @@ impl ReviewedPlan {
             });
 
             attributes.push(CausalAttribute {
-                reverts_drift,
+                reverts_drift: differs_from_state || has_listed_drift,
+                has_listed_drift,
+                may_be_rewritten: false,
                 other_name: other_name(reviewed, &difference, &recorded, &asked),
                 changes_each_run: changes_each_run(change, &difference),
                 reads_latest: difference.class == Classification::Unknown && has_public_parameter,
@@ -276,6 +279,13 @@ impl ReviewedPlan {
             {
                 attribute.is_security_setting |= diagnoser.may_hold_security_setting(attribute.path());
             }
+
+            // If the service may have rewritten the input, call it drift only where a refresh shows that.
+            attribute.may_be_rewritten = may_be_rewritten(change, &reviewed.documents, attribute);
+            if attribute.may_be_rewritten {
+                attribute.reverts_drift = attribute.has_listed_drift;
+            }
+
             attribute.may_be_unedited = diagnoser.may_be_unedited(&attribute.difference, attribute.diagnosis)
                 && !self.drops_deleted_object(&reviewed.documents.old, attribute);
 

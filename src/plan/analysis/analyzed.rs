@@ -51,6 +51,10 @@ pub struct CausalAttribute {
     /// Whether a value is redacted, even if the user reveals it.
     pub is_masked: bool,
     pub reverts_drift: bool,
+    /// Whether the plan lists that drift. Otherwise, the only evidence is that the state differs from an unchanged input.
+    pub has_listed_drift: bool,
+    /// An unchanged input forces a dynamic resource's replacement, and the state's value may be its service's rewrite of it.
+    pub may_be_rewritten: bool,
     /// Another resource in the plan that set the reverted value.
     pub other_owner: Option<OtherOwner>,
     /// The property under which the cloud API returns this value.

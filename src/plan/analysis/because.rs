@@ -323,7 +323,7 @@ impl ReviewedPlan {
             of,
             by: ChangedBy::Local,
             probable: false,
-            from_state: false,
+            from_state: event == Event::Request && self.changes()[index].pulumi.may_compare_id,
         }
     }
 
@@ -397,6 +397,11 @@ pub fn is_read_late(change: &ResourceChange) -> bool {
 
 /// The causes of an action other than property changes.
 fn events(change: &ResourceChange, action: Action, plan: &ReviewedPlan) -> Vec<Event> {
+    // The engine creates a deleted object again, whether or not any other reason still holds.
+    if change.pulumi.is_already_deleted {
+        return vec![Event::AlreadyDeleted];
+    }
+
     let known = |reason: &str| {
         EVENTS.iter().chain(change.tool.reasons).find(|(name, _)| *name == reason).map(|(_, event)| *event)
     };

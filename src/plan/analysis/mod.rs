@@ -12,6 +12,7 @@ pub mod generated_names;
 pub mod grouping;
 mod latest_values;
 mod listed_outputs;
+mod other_values;
 mod parents;
 pub mod permissions;
 mod policy;

@@ -195,6 +195,10 @@ impl ReviewedPlan {
     /// The verdict if it does not depend on the differences.
     fn verdict_by_event(&self, index: ChangeId) -> Option<ReallyChanges> {
         let (change, action) = (&self.changes()[index], self.happens(index));
+        if change.pulumi.is_already_deleted {
+            return Some(ReallyChanges::Yes);
+        }
+
         let removed =
             self.matching().origin[index].map_or(change, |counterpart| &self.changes()[counterpart.change]);
         if removed.rename.as_ref().is_some_and(|rename| rename.has_changes) {

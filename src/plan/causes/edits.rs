@@ -35,7 +35,8 @@ impl OwnEdit {
     /// The edits among a resource's own reasons. An event such as a taint explains the action without them.
     pub fn all(stack: &StackChanges, at: StackPosition, own_paths: &[String]) -> Vec<OwnEdit> {
         let id = stack.order[at];
-        if own_paths.is_empty() || !stack.change(at).other_reasons.is_empty() {
+        let change = stack.change(at);
+        if own_paths.is_empty() || !change.other_reasons.is_empty() || change.pulumi.is_already_deleted {
             return Vec::new();
         }
         let Some(documents) = stack.plan.documents(id) else { return Vec::new() };

@@ -12,10 +12,13 @@ use json_diff::pulumi_value::MASK;
 use json_diff::sort::Gather;
 use std::collections::BTreeSet;
 
+/// The engine's only key for a requested replacement. Many resources also have an output of this name.
+const ID: &str = "id";
+
 /// Non-property replacement reasons and their report names. A property of the same name takes precedence.
 const OTHER_REASONS: [(&str, &str); 5] = [
     // Requested by the user, or the resource is tainted.
-    ("id", "request"),
+    (ID, "request"),
     ("provider", "provider"),
     ("replaceWith", "replaceWith"),
     ("deletedWith", "deletedWith"),
@@ -107,9 +110,9 @@ impl DiffReasons {
 
     /// Whether a name is both a property and a non-property reason, with no diff to disambiguate it.
     pub fn is_ambiguous(&self, inputs: &Inputs) -> bool {
-        let has_only_names = self.by_engine && self.detail.is_empty() && self.diffs.is_empty();
-        let is_other_reason = |name: &String| OTHER_REASONS.iter().any(|(word, _)| word == name);
-        has_only_names && self.replaces.iter().any(|name| is_other_reason(name) && inputs.has(name))
+        let has_only_names = self.detail.is_empty() && self.diffs.is_empty();
+        has_only_names
+            && self.replaces.iter().any(|name| self.engine_reason(name).is_some() && inputs.has(name))
     }
 
     /// Decides which old values come from the state.
@@ -211,11 +214,27 @@ impl DiffReasons {
     }
 
     fn other_reason(&self, name: &str, inputs: &Inputs) -> Option<&'static str> {
-        if !self.by_engine || inputs.has(name) {
+        if inputs.has(name) { None } else { self.engine_reason(name) }
+    }
+
+    /// The reason for which the engine itself may have listed a name.
+    fn engine_reason(&self, name: &str) -> Option<&'static str> {
+        // A request skips the provider's diff, so `id` beside another property is a property too.
+        let names_property = || self.replaces.iter().any(|each| reason_named(each).is_none());
+        if !self.by_engine || (name == ID && names_property()) {
             return None;
         }
-        OTHER_REASONS.iter().find(|(word, _)| *word == name).map(|(_, reason)| *reason)
+        reason_named(name)
     }
+}
+
+fn reason_named(name: &str) -> Option<&'static str> {
+    OTHER_REASONS.iter().find(|(word, _)| *word == name).map(|(_, reason)| *reason)
+}
+
+/// Whether the state has an output `id`. A `diff` that walks the state then returns the same keys as a request.
+pub fn has_id_output(builder: &mut PlanBuilder, values: &SideSpans) -> bool {
+    members(builder, values.state).get(ID).is_some_and(|span| !builder.is_null(*span))
 }
 
 /// A changed path and its baseline.

@@ -2,14 +2,15 @@
 //! `sdk/go/common/apitype/events.go`).
 
 use super::profile::{IMPORT_REASON, PROFILE};
-use super::reasons::{DiffReasons, Inputs};
+use super::reasons::{DiffReasons, Inputs, has_id_output};
 use super::stacks::{STACK, assign_stacks, stack_of};
 use super::state::{
     MemberSpans, ResourceState, StateMark, changed_provider, exported_values, input_sides, members,
     old_object, output_sides, secrets, settings, stack_outputs, unchanged, undisplayed_paths, unknown,
 };
 use super::urn::type_in;
-use crate::model::{ChangeValues, Printing, PulumiDetails, ResourceChange, Section};
+use crate::model::dynamic_provider::language;
+use crate::model::{ChangeValues, OldObject, Printing, PulumiDetails, ResourceChange, Section};
 use crate::schema::{Action, DiffKind, PropertyDiff, RemovedProtection, ReplaceOrder, Stated};
 use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
@@ -297,6 +298,7 @@ impl Steps {
             let is_imported = steps.iter().any(|step| step.action() == Some(Action::Import));
             let is_reimported = steps.iter().any(|step| step.op == "import-replacement");
             let skips_diff = steps.iter().any(PreviewStep::replaces_without_diff);
+            let is_already_deleted = is_already_deleted(&steps);
             let Some(step) = merged(steps) else { continue };
             // Stack outputs may still be unknown.
             if step.r#type == STACK && step.new.as_ref().is_none_or(|new| new.outputs.is_some()) {
@@ -326,6 +328,7 @@ impl Steps {
             let has_own_reason = !skips_diff || change.other_reasons.contains(&"trigger");
             change.pulumi.is_deleted_with_source =
                 order == Some(ReplaceOrder::DeleteFirst) && !has_own_reason;
+            change.pulumi.is_already_deleted = is_already_deleted;
             builder.changes.push(change);
         }
         assign_stacks(builder);
@@ -389,6 +392,16 @@ fn flagged_order(steps: &[PreviewStep]) -> Option<ReplaceOrder> {
     }
 }
 
+/// Whether the replacement is created for an object that is flagged as deleted, although no step before deletes it. An
+/// earlier update did that then. A retained object gets the same flag, but still exists.
+fn is_already_deleted(steps: &[PreviewStep]) -> bool {
+    let first_half = steps.iter().find(|step| matches!(step.role(), StepRole::New | StepRole::Old));
+    let Some(creation) = first_half.filter(|step| step.op == "create-replacement") else { return false };
+
+    let old = creation.old.as_ref();
+    old.is_some_and(|old| old.has(StateMark::PendingReplacement)) && old_object(old) == OldObject::Managed
+}
+
 /// Infers the replacement order. The `replace` step follows whichever half runs first.
 pub fn replace_order(mut parts: impl Iterator<Item = StepRole>) -> Option<ReplaceOrder> {
     match (parts.next()?, parts.next()) {
@@ -446,6 +459,9 @@ fn resource_change(
     let is_modified = matches!(action, Some(Action::Update | Action::Replace));
     let outputs =
         if is_modified { step.reasons.named_outputs(builder, &inputs, &values) } else { Vec::new() };
+    let other_reasons = if is_replaced { other_reasons(builder, step, &inputs) } else { Vec::new() };
+    let may_compare_id =
+        other_reasons == ["request"] && language(&step.r#type).is_some() && has_id_output(builder, &values);
 
     ResourceChange {
         is_component: step.is_component,
@@ -453,7 +469,7 @@ fn resource_change(
         previous_address: step.previous_urn().map(str::to_owned),
         deposed: step.deposed_id().map(str::to_owned),
         stated: stated(builder.source, step, order),
-        other_reasons: if is_replaced { other_reasons(builder, step, &inputs) } else { Vec::new() },
+        other_reasons,
         replace_paths: step.reasons.replace_paths(&inputs),
         has_unknown_reason: is_replaced && step.reasons.is_ambiguous(&inputs),
         // In a `same` step, masked values are unchanged too.
@@ -463,6 +479,7 @@ fn resource_change(
         pulumi: PulumiDetails {
             provider_change: changed_provider(builder, old, new),
             parent: new.or(old).and_then(|state| state.parent.clone()),
+            may_compare_id,
             undisplayed_paths: undisplayed_paths(old, new),
             ..PulumiDetails::default()
         },

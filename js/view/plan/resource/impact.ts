@@ -1,6 +1,7 @@
 // Describes and ranks the effect of a change on data.
 
 import type { Ending, Stake } from "../../../generated/types.js";
+import { hasEvent } from "../../../model/actions.js";
 import { dependsOnHiddenHandler } from "../../../model/buckets.js";
 import { keepsData } from "../../../model/impact.js";
 import type { Resource } from "../../../model/report.js";
@@ -38,16 +39,27 @@ export function impactKey(resource: Resource): string {
     atStake?.snapshot,
     atStake?.caveat,
     dependsOnHiddenHandler(resource),
+    isAlreadyLost(resource),
   ].join("\n");
 }
 
 /** A fast test that implies equal impact keys. Adjacent resources of a live report usually share an equal assessment. */
 export const sharesImpact = (a: Resource, b: Resource): boolean =>
-  a.impact === b.impact && a.atStake === b.atStake && a.type === b.type;
+  a.impact === b.impact &&
+  a.atStake === b.atStake &&
+  a.type === b.type &&
+  isAlreadyLost(a) === isAlreadyLost(b);
+
+/** Whether the data that a replacement would delete went with an earlier update. */
+const isAlreadyLost = (resource: Resource): boolean =>
+  resource.atStake?.ending === "deleted" &&
+  resource.atStake.holdsData === "surely" &&
+  hasEvent(resource, "already-deleted");
 
 export function impactText(resource: Resource): RichText {
   const { atStake, happens } = resource;
   if (atStake === null) return [];
+  if (isAlreadyLost(resource)) return sentences(`An earlier update already deleted ${atStake.lost}`);
   if (!dependsOnHiddenHandler(resource)) return stakeText(atStake, happens);
 
   return sentences(

@@ -13,7 +13,7 @@
 
 const MISMATCH = /** @type {const} */ ({ key: "partitions", input: 3, kind: "provider" });
 const ORDER = /** @type {const} */ ({ key: "zones", input: ["b", "a"], kind: "provider" });
-const DRIFT = /** @type {const} */ ({ key: "tier", input: "basic", drift: "premium", kind: "keep" });
+const DRIFT = /** @type {const} */ ({ key: "tier", input: "basic", drift: "premium", kind: "provider" });
 const RETURNED = { remedy: { corrections: ["return", "update"] }, nextStep: "update" };
 
 /** @type {Record<string, Scenario>} */
