@@ -30,14 +30,13 @@ export function normalizerIn(language: Language, material: Material): string {
 
   const head = [
     headerLines(language, material, omissions).map((line) => commentLine(language, line)),
-    importLines(language, parts),
+    importLines(language, Object.values(parts).flat()),
     table.constants,
     wrapperLines(language, material.wrappers),
   ];
   const opening = head.filter((lines) => lines.length > 0).map((lines) => lines.join("\n"));
 
-  const declarations = parts.helpers.filter((source) => !isFunction(source));
-  const sections = [
+  return joinSections(language, [
     opening.join("\n\n"),
     ...parts.leading,
     commentLine(language, DIVIDER),
@@ -45,11 +44,18 @@ export function normalizerIn(language: Language, material: Material): string {
       .map((line) => commentLine(language, line))
       .join("\n"),
     ...parts.main,
-    declarations.join("\n"),
-    ...parts.helpers.filter(isFunction),
+    ...helperSections(parts.helpers),
     ...parts.test,
-  ];
-  return `${sections.filter((section) => section !== "").join(language.gap)}\n`;
+  ]);
+}
+
+export const joinSections = ({ gap }: Language, sections: readonly string[]): string =>
+  `${sections.filter((section) => section !== "").join(gap)}\n`;
+
+/** The types and constants form one section, before the functions. */
+export function helperSections(helpers: readonly string[]): string[] {
+  const declarations = helpers.filter((source) => !isFunction(source));
+  return [declarations.join("\n"), ...helpers.filter(isFunction)];
 }
 
 /** Rules for top-level keys alone get the shorter flat table. Pulumi's semantics need the tree. */
@@ -115,8 +121,8 @@ function resultSlots(
   };
 }
 
-function importLines(language: Language, { leading, main, helpers, test }: ModuleParts): string[] {
-  const names = namesIn(language, [...leading, ...main, ...helpers, ...test].join("\n"));
+export function importLines(language: Language, definitions: readonly string[]): string[] {
+  const names = namesIn(language, definitions.join("\n"));
   return Object.entries(language.imports).flatMap(([name, line]) => (names.has(name) ? line : []));
 }
 

@@ -294,6 +294,8 @@ export function flatTable(language: Language, root: RuleNode, hasUnique: boolean
     return equality.length > 0 ? language.member(name) + formCode(language, sortedLast) : [];
   });
   if (forms.length > 0) features.add("form");
+  if (namesWith(({ equality }) => equality.some(isOneOf("json", "set"))).length > 0)
+    features.add("containers");
   if (features.has("increase") || features.has("decrease")) features.add("direction");
   return { features, constants, slots: { TABLE: indented(language, objectCode(language, forms)) } };
 }

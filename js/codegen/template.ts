@@ -66,6 +66,8 @@ const FEATURES = [
   "nullUnset",
   /** A flat module's list of unordered properties. */
   "flatSet",
+  /** A flat table has a normalizer that returns a list or an object. */
+  "containers",
   /** The new inputs must be arranged before they can narrow a state. */
   "arrangesNews",
   /** A wrapper around the inputs, the response, or either. */

@@ -115,7 +115,7 @@ describe("the page, before the module has loaded,", () => {
 
   test("accepts a request to export", async () => {
     const { shown, page, release } = await open();
-    const opened = shown.openExport("typescript");
+    const opened = shown.openModule("typescript");
     await page.locator(".progress").waitFor();
     release();
     await opened;

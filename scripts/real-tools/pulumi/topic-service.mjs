@@ -8,7 +8,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { text } from "node:stream/consumers";
 
-/** @typedef {{ id: string, name?: string, tags?: string, zones?: string[], script?: string } & Record<string, unknown>} Topic */
+/** @typedef {{ id: string, label?: string, name?: string, tags?: string, zones?: string[], script?: string } & Record<string, unknown>} Topic */
 
 /** @type {(topic: Topic) => string} */
 function responseFor({ password: _password, body: _body, tags, zones, script, ...rest }) {
@@ -32,6 +32,8 @@ export class TopicService {
   topics = new Map();
   /** @type {Map<string | undefined, string | undefined>} The query string of each DELETE, by the topic's name. */
   deletions = new Map();
+  /** @type {{ method: string, topic: Topic }[]} The requests that found their topic, in order. */
+  calls = [];
   #count = 0;
 
   /** @type {(name: string) => Topic} */
@@ -49,6 +51,8 @@ export class TopicService {
 
     const topic = this.topics.get(id);
     if (topic === undefined) return { status: 404 };
+
+    this.calls.push({ method, topic });
     if (method !== "DELETE") return { status: 200, body: responseFor(topic) };
 
     this.topics.delete(id);

@@ -5,11 +5,11 @@ import { withPeriod } from "#package/text/strings.js";
 import { Canceled } from "../engine/client.js";
 import type { ExportKind } from "../engine/session.js";
 import { isRewrittenAsJson, REWRITTEN_AS_JSON } from "../report/corrected.js";
-import type { ExportedText } from "../report/types.js";
+import type { ExportedFunction, ExportedText } from "../report/types.js";
 import { copy } from "../ui/clipboard.js";
 import type { Context } from "../ui/context.js";
 
-const CODE_HINT = "diff() and the state of a Pulumi dynamic provider.";
+const CODE_HINT = "Code for a Pulumi dynamic provider.";
 export const NOTHING_TO_COPY = "There is nothing to copy yet.";
 
 export const EXPORTS: Record<ExportKind, { name: string; file: string; hint: string }> = {
@@ -37,8 +37,19 @@ export interface Dialog {
   isFromUntried: boolean;
   /** Only for code. */
   forecast?: Forecast | undefined;
-  status?: string;
+  /** Whether the user has chosen the whole module over the short function. */
+  wantsModule: boolean;
+  status?: string | undefined;
 }
+
+export const isCode = (kind: ExportKind): boolean => kind === "typescript" || kind === "python";
+
+/** The short function, if there is one and the dialog shows it. */
+export const shownFunction = ({ preview, wantsModule }: Dialog): ExportedFunction | undefined =>
+  wantsModule ? undefined : preview?.shortFunction;
+
+/** The text that the dialog shows, copies and downloads. */
+export const shownText = (dialog: Dialog): Dialog["preview"] => shownFunction(dialog) ?? dialog.preview;
 
 export class ExportController {
   /** Set while the dialog is open. */
@@ -74,6 +85,7 @@ export class ExportController {
       kind,
       withSuggestions,
       isFromUntried: withSuggestions && this.#newFor(kind) !== undefined,
+      wantsModule: this.dialog?.wantsModule ?? false,
     };
     this.dialog = dialog;
     const element = await navigation.find<HTMLDialogElement>("#export");
@@ -81,13 +93,22 @@ export class ExportController {
     if (isNewKind) await navigation.to(`#tab-${kind}`);
 
     const preview = await this.#generate(kind, withSuggestions).catch(() => null);
-    if (preview !== null && (kind === "typescript" || kind === "python")) {
+    if (preview !== null && isCode(kind)) {
       dialog.forecast = await analysis
         .query("forecast", withSuggestions, this.#newFor(kind))
         .catch(() => undefined);
     }
     dialog.preview = preview;
     host.requestUpdate();
+  }
+
+  chooseModule(wantsModule: boolean): void {
+    if (this.dialog === undefined) return;
+
+    this.dialog.wantsModule = wantsModule;
+    // "Copied" would refer to the other text.
+    this.dialog.status = undefined;
+    this.context.host.requestUpdate();
   }
 
   /** Leaves the dialog for the question about the keys that only Old has. */
@@ -104,7 +125,8 @@ export class ExportController {
 
   async copy(kind: ExportKind): Promise<void> {
     const { dialog, context } = this;
-    const blob = Promise.resolve(dialog?.preview ?? this.#generate(kind, false)).then(({ blob }) => blob);
+    const shown = dialog && shownText(dialog);
+    const blob = Promise.resolve(shown ?? this.#generate(kind, false)).then(({ blob }) => blob);
     const status = await copy(context, blob, `Copied: ${EXPORTS[kind].name}`).catch(() => NOTHING_TO_COPY);
     // A modal dialog covers the toast.
     if (dialog) dialog.status = status;
