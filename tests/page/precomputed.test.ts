@@ -175,6 +175,64 @@ describe("a playground", () => {
     expect(await inspector.addresses()).toEqual(["store_topic.events"]);
   });
 
+  const EDITED = '{"size": 7}';
+  const DIFF = "--- a/a.yaml\n+++ b/a.yaml\n@@ -1 +1 @@\n-size: 6\n+size: 7\n";
+
+  async function paste(page: Page, target: string, text: string): Promise<void> {
+    await page.locator(target).first().click();
+    if (target.endsWith("-field")) await page.keyboard.press("ControlOrMeta+a");
+    await page
+      .locator(target)
+      .first()
+      .evaluate((element, text) => {
+        const clipboardData = new DataTransfer();
+        clipboardData.setData("text/plain", text);
+        const init = { clipboardData, bubbles: true, composed: true, cancelable: true };
+        element.dispatchEvent(new ClipboardEvent("paste", init));
+      }, text);
+  }
+
+  const drop = (page: Page, ...texts: string[]) =>
+    page.locator(".verdict").evaluate((element, texts) => {
+      const dataTransfer = new DataTransfer();
+      for (const [index, text] of texts.entries()) dataTransfer.items.add(new File([text], `${index}.json`));
+      element.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, composed: true }));
+    }, texts);
+
+  const set = (page: Page, properties: object) =>
+    page.locator("why-replace").evaluate((element, given) => void Object.assign(element, given), properties);
+
+  test.each<[string, (page: Page) => Promise<unknown>]>([
+    ["a document in an editor", (page) => paste(page, "#new-field", EDITED)],
+    ["the same document again", (page) => paste(page, "#new-field", PAIR.new)],
+    ["a plan in an editor", (page) => paste(page, "#old-field", terraformPlan(2))],
+    ["a pasted plan", (page) => paste(page, ".verdict h2", terraformPlan(2))],
+    ["a pasted diff", (page) => paste(page, ".verdict h2", DIFF)],
+    [
+      "both sides in one paste",
+      (page) => paste(page, ".verdict h2", `{"old": {"size": 6}, "new": ${EDITED}}`),
+    ],
+    ["typed text", (page) => fillEditor(page.locator("#new-field"), EDITED)],
+    ["a dropped plan", (page) => drop(page, terraformPlan(2))],
+    ["two dropped files", (page) => drop(page, PAIR.old, EDITED)],
+    ["three dropped plans", (page) => drop(page, ...[1, 2, 3].map((size) => terraformPlan(size)))],
+    ["an answer", (page) => page.locator("select.mutability").selectOption("mutable")],
+    ["a script's document", (page) => set(page, { new: EDITED })],
+    ["a script's rules", (page) => set(page, { rules: "{}" })],
+  ])("shows no result as current while the module delays %s", async (_kind, enter) => {
+    const { page } = await show({ ...PAIR, precomputed: REPORT });
+    const release = await holdModule(page);
+    const current = page.locator(":is(.verdict, .plan-summary):not(.stale *)");
+
+    await enter(page);
+    await page.locator(".progress").waitFor();
+    expect(await current.count()).toBe(0);
+
+    release();
+    await current.waitFor();
+    expect(await page.locator(".staleness").count()).toBe(0);
+  });
+
   test("analyzes input that a script changes", async () => {
     const { host, actions } = await show({ ...PAIR, precomputed: REPORT });
     await host.set({ rules: "{}" });

@@ -109,7 +109,7 @@ export class Opener {
   }
 
   #track(open: () => Promise<void>): void {
-    const opened = open().finally(() => this.pending.delete(opened));
+    const opened = this.context.analysis.awaitInput(open()).finally(() => this.pending.delete(opened));
     this.pending.add(opened);
   }
 
