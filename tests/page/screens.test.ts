@@ -82,7 +82,7 @@ describe("effects", () => {
     await infer();
     expect(await effects()).toEqual(["Likely updates in place", "Likely no change (converted)"]);
     await shown.after(() => button("Dismiss").click());
-    expect(await effects()).toEqual(["Updates or replaces", "Updates or replaces"]);
+    expect(await effects()).toEqual(["", ""]);
   });
 
   test("follow the provider facts beside a replacement", async () => {

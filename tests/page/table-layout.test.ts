@@ -60,3 +60,37 @@ test("other input keeps its editors on a phone", async () => {
   await shown.compare(OLD, NEW);
   expect(await shown.page.locator(".panes").isVisible()).toBe(true);
 });
+
+test.each([1440, 900, 390])(
+  "at %d px, effects appear with the first answer, which moves no menu",
+  async (width) => {
+    const shown = await site.page();
+    await shown.page.setViewportSize({ ...VIEWPORT, width });
+    await shown.compare('{"size": 1, "zone": "a"}', '{"size": 2, "zone": "b"}');
+    const effects = shown.page.locator(".effect:visible");
+    const heading = shown.page.locator("th.effects > div");
+    const layout = async () => {
+      const table = await boxOf(shown.page.locator(".pair table"));
+      const menu = await boxOf(shown.row("zone").locator("select.mutability"));
+      return [menu.x - table.x, menu.y - table.y].map(Math.round);
+    };
+
+    const before = await layout();
+    expect(await effects.count()).toBe(0);
+    expect((await boxOf(heading)).width).toBe(1);
+
+    await shown.after(() => shown.classify("size", "immutable"));
+    expect(await effects.allInnerTexts()).toEqual(["Forces replacement", "Updates in place"]);
+    expect(await layout()).toEqual(before);
+  },
+);
+
+test("a table without rows has no headings, until its other keys are unfolded", async () => {
+  const shown = await site.page();
+  await shown.compare('{"size": 1}', '{"size": 1}');
+  const headings = shown.page.getByRole("columnheader");
+  expect(await headings.count()).toBe(0);
+
+  await shown.showOtherKeys();
+  await expect.poll(() => headings.count()).toBe(6);
+});
