@@ -338,3 +338,26 @@ test("one document fills both sides, whose inferred type can be dismissed", asyn
   await shown.page.keyboard.press("ControlOrMeta+z");
   await expect.poll(verdict).toBe("Likely replacement");
 });
+
+test("a dismissed type is listed among the options only while it would be inferred", async () => {
+  const before = { function_name: "a", role: "r", timeout: 5 };
+  const old = JSON.stringify(before);
+  const inputs = {
+    old,
+    new: JSON.stringify({ ...before, function_name: "b" }),
+    options: { typeInference: false },
+  };
+  const basis = () => shown.page.locator(".basis").innerText();
+
+  await shown.after(() =>
+    shown.set({ ...inputs, type: "", rules: "{}", oldIs: undefined, infersType: true }),
+  );
+  expect(await basis()).toContain("Options: no inferred type.");
+
+  await shown.after(() => shown.set({ ...inputs, type: "aws_lambda_function" }));
+  expect(await basis()).not.toContain("Options:");
+
+  await shown.after(() => shown.set({ ...inputs, type: "", old: '{"size": 1}', new: '{"size": 2}' }));
+  expect(await basis()).not.toContain("Options:");
+  expect(await shown.page.locator("#options").innerText()).toBe("Rules and options");
+});

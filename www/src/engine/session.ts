@@ -127,6 +127,19 @@ export class Session {
     return { ...documents, rules, options: { typeInference: false } };
   }
 
+  /** Whether only the `typeInference` option keeps two documents from having an inferred type. */
+  hasDismissedType(): boolean {
+    if (this.settings.typeInference !== false || isPlan(this.report)) return false;
+
+    const inferring = this.#decide({ ...this.#redactedSettings, typeInference: true });
+    try {
+      const conclusion = isPlan(inferring) ? undefined : inferring.conclusion;
+      return Boolean(conclusion?.inferred ?? conclusion?.candidates?.length);
+    } finally {
+      inferring.dispose();
+    }
+  }
+
   #reportWithoutRules(): Report {
     if (this.settings.rules === NO_RULES) return this.report;
     this.#withoutRules ??= this.report.decide({ ...planOptions(this.settings), rules: NO_RULES, reveal: [] });

@@ -151,7 +151,9 @@ function outcome(selection: Selection): AnalysisReply {
   const contents = "diff" in documents ? { old: documents.diff } : documents;
   const problems = withExcerpts(diagnostics, { ...contents, rules: settings.rules });
   const lacksFacts = facts === null && needsFacts(report, settings);
-  return { ...result, problems, fallbackRules, lacksFacts, sincePrevious, rules: rulesFor(result.detail) };
+  const hasDismissedType = current().hasDismissedType();
+  const rules = rulesFor(result.detail);
+  return { ...result, problems, fallbackRules, lacksFacts, hasDismissedType, sincePrevious, rules };
 }
 
 function rulesFor(detail: ResourceDetail | null): ParsedRules {

@@ -1,8 +1,9 @@
 // Names the settings that decide a verdict, so that none is hidden in the closed panel.
 
-import type { Inputs } from "../engine/inputs.js";
+import type { Context } from "../ui/context.js";
 
-export function optionsInForce({ oldIs, dialect, options }: Inputs): string[] {
+export function optionsInForce({ host, analysis }: Context): string[] {
+  const { oldIs, dialect, options } = host;
   const isInForce = {
     "Old is the previous input": oldIs === "inputs",
     "Old is state": oldIs === "state",
@@ -12,7 +13,7 @@ export function optionsInForce({ oldIs, dialect, options }: Inputs): string[] {
     "provider Diff response": options.providerDiff,
     "update outputs": options.updateOutputs,
     "no provider facts": options.providerFacts === false,
-    "no inferred type": options.typeInference === false,
+    "no inferred type": analysis.result?.hasDismissedType,
   };
   return Object.entries(isInForce).flatMap(([name, isSet]) => (isSet ? name : []));
 }
