@@ -7,7 +7,7 @@ use crate::advice::attributes::is_masked_by_service;
 use crate::advice::edit::holds_stored_digest;
 use crate::conclusion::{PairDifference, PairDifferences, WholeValue, gains_reference, is_new_revision};
 use crate::diff::decide::SiteContext;
-use crate::input::excerpt::{Excerpt, PodLabel, labels_in};
+use crate::input::excerpt::Excerpt;
 use crate::input::objects::StreamPart;
 use crate::rules::Scope;
 use crate::schema::{
@@ -90,13 +90,6 @@ fn may_restore_key(row: &DiffRow) -> bool {
 }
 
 impl EditedValue<'_, '_> {
-    /// Reads both sides as a Kubernetes label, or as a map of them.
-    pub fn labels(&self, path: &Path) -> Vec<PodLabel> {
-        let key = path.keys().last().unwrap_or_default();
-        let sides = self.context.sides().into_iter().flatten();
-        sides.flat_map(|value| labels_in(value).into_iter().chain([PodLabel::new(key, value)])).collect()
-    }
-
     pub fn forces(&self) -> bool {
         self.parts.iter().any(|part| part.forces_as_written)
     }

@@ -6,7 +6,6 @@
 
 mod ansible;
 mod header;
-mod labels;
 mod line_diff;
 mod loose;
 mod omissions;
@@ -14,7 +13,6 @@ mod pair;
 mod secrets;
 
 pub use header::{DiffSource, KubernetesName, LineDiffHeader};
-pub use labels::{PodLabel, labels_in};
 pub use line_diff::{outranks_plan_fragment, outside_hunks};
 pub use loose::read_pasted;
 pub use pair::{Excerpt, ExcerptPair, InputObject, edited_source};

@@ -1,7 +1,6 @@
 //! The result of every excerpt reader.
 
 use super::header::{DiffSource, KubernetesName, LineDiffHeader};
-use super::labels::PodLabel;
 use crate::credentials::{SecretEvidence, SecretList};
 use crate::schema::Input;
 use crate::secret_names::NameKind;
@@ -9,7 +8,6 @@ use crate::tools::common::edit::edited;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, Origin, Source};
 use json_diff::path::Path;
-use std::collections::BTreeSet;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -40,10 +38,6 @@ pub struct Excerpt {
     pub object_sources: Vec<DiffSource>,
     /// For one of those, its key in the whole documents.
     pub object_key: Option<String>,
-    /// For one of those, whether the selector of another may change.
-    pub is_beside_selector_edit: bool,
-    /// For one of those, the labels that the diff's Services may start to select.
-    pub selected_labels: Rc<BTreeSet<PodLabel>>,
 }
 
 impl Excerpt {

@@ -3,14 +3,12 @@
 use super::files::DiffFile;
 use super::hunks::{Hunk, Unread};
 use super::layout::{HunkLayout, ParsedFile};
-use super::selectors::{may_change_selector, newly_selected_labels};
 use super::split::LineDiff;
 use super::strays::StrayChange;
 use super::tree::{HunkNode, HunkTrees};
 use crate::credentials::SecretList;
 use crate::diagnostics::first_of;
 use crate::input::excerpt::header::DiffSource;
-use crate::input::excerpt::labels::PodLabel;
 use crate::input::excerpt::pair::{Excerpt, ExcerptPair, InputObject, UnreadPart, note};
 use crate::input::excerpt::secrets;
 use crate::schema::Input;
@@ -53,23 +51,10 @@ fn objects_of(
     source: &Source,
     limits: Limits,
 ) -> Result<Vec<InputObject>, ParseFailure> {
-    let mut pairs = Vec::new();
-    for file in files.chunks(1) {
-        pairs.push(pair_of(file, file[0].warnings.clone(), source, limits)?);
-    }
-    let selector_edits = pairs.iter().filter(|pair| may_change_selector(pair)).count();
-    let selected_labels: Rc<BTreeSet<PodLabel>> =
-        Rc::new(pairs.iter().flat_map(newly_selected_labels).gather());
-
     let mut objects = Vec::new();
-    for (file, pair) in files.iter().zip(pairs) {
-        let is_beside_selector_edit = selector_edits > usize::from(may_change_selector(&pair));
-        let excerpt = Excerpt {
-            object_key: Some(file.key.clone()),
-            is_beside_selector_edit,
-            selected_labels: Rc::clone(&selected_labels),
-            ..pair.excerpt
-        };
+    for file in files {
+        let pair = pair_of(std::slice::from_ref(file), file.warnings.clone(), source, limits)?;
+        let excerpt = Excerpt { object_key: Some(file.key.clone()), ..pair.excerpt };
         let documents = pair.documents.map(Rc::new);
         objects.push(InputObject { name: file.key.clone(), documents, excerpt: Some(Rc::new(excerpt)) });
     }

@@ -23,7 +23,6 @@ mod hunks;
 mod items;
 mod layout;
 mod outside;
-mod selectors;
 mod split;
 mod strays;
 mod tree;
