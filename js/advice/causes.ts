@@ -1,15 +1,28 @@
 // Templates for an edit as a whole.
 
-import type { EditSource } from "../generated/types.js";
+import type { EditSource, PlanCauseKind, Situation } from "../generated/types.js";
 import { HCL, valueIn } from "../text/literals.js";
 import { code, codeList } from "../text/phrases.js";
 import { joined } from "../text/strings.js";
-import type { Templates } from "./template.js";
+import type { Templates, Wording } from "./template.js";
+import { clause } from "./values.js";
 
 function nameOf({ kind, block, name }: EditSource): string {
   if (kind === "argument") return `the ${code(name)} input of ${code(block)}`;
   if (kind === "module") return `the inputs or the version of ${code(block)}`;
   return block === "" ? code(name) : `${code(name)} in ${code(block)}`;
+}
+
+/** For the inputs of a local module. If the module's expression changed, editing an input does harm. */
+function ifChanged(sources: readonly EditSource[], remedy: string): Wording {
+  const inputs = sources.map(nameOf).join(" or ");
+  return { text: `If you changed ${inputs}, ${remedy}. Otherwise undo the edit in the module.` };
+}
+
+function listRemedy(change: PlanCauseKind, list: string): string {
+  if (change === "insertion") return `Keep the previous order of ${list}, and add new elements at the end`;
+  if (change === "reorder") return `Restore the previous order of ${list}`;
+  return `Restore what was removed from ${list}, in the previous order`;
 }
 
 export const CAUSES = {
@@ -41,27 +54,52 @@ export const CAUSES = {
     ...(module !== null && { reading: `The \`depends_on\` is inside the external module ${code(module)}.` }),
     text: "Apply the pending changes first with `-target`, and plan again to see whether the values really change.",
   }),
-  ListChanged: ({ change, source }) => {
-    const list = source === null ? "the list" : nameOf(source);
-    if (change === "insertion") return { text: `Add new elements at the end of ${list} instead.` };
-    if (change === "reorder") return { text: `Restore the previous order of ${list}.` };
-    return {
-      text: `Restore what was removed from ${list}. Only elements at the end can be removed without changing the others.`,
-    };
+  ListChanged: ({ change, source, isGuess }) => {
+    const more =
+      change === "removal" && "Only elements at the end can be removed without changing the others.";
+    if (isGuess && source !== null)
+      return { ...ifChanged([source], clause(listRemedy(change, "that list"))), more };
+
+    return { text: `${listRemedy(change, source === null ? "the list" : nameOf(source))}.`, more };
   },
   KeyChanged: ({ old, new: now }) => ({
     text: `Change ${code(now)} back to ${code(old)}.`,
   }),
   ModuleRemoved: ({ module }) => ({ text: `Restore ${code(module)} in the configuration.` }),
-  SourceChanged: ({ sources, value, words: [old, now], hasWords, restored: [path, previous] }) => {
-    const place = joined(sources.map(nameOf));
-    if (value !== null) return { text: `Set ${place} back to ${code(valueIn(HCL, value))}.` };
-    if (old === undefined || now === undefined) return { text: `Undo the change to ${place}.` };
-    const result = path && previous ? `, so that ${code(path)} is ${code(previous)} again` : "";
-    if (hasWords)
-      return { text: `Change ${code(now)} back to ${code(old)}${place && ` in ${place}`}${result}.` };
-    return {
-      text: `Undo the change to ${place}${result || `, which turned ${code(old)} into ${code(now)}`}.`,
-    };
-  },
+  SourceChanged: (situation) =>
+    situation.isGuess
+      ? ifChanged(situation.sources, undoOfInput(situation))
+      : { text: undoOfSource(situation) },
 } satisfies Partial<Templates>;
+
+type SourceChanged = Extract<Situation, { name: "SourceChanged" }>;
+
+function undoOfSource(situation: SourceChanged): string {
+  const { sources, value } = situation;
+  const place = joined(sources.map(nameOf));
+  if (value !== null) return `Set ${place} back to ${code(valueIn(HCL, value))}.`;
+
+  const { replacement, result } = substitutionOf(situation);
+  if (replacement) return `Change ${replacement}${place && ` in ${place}`}${result}.`;
+  return `Undo the change to ${place}${result}.`;
+}
+
+/** The same, as a clause that follows the input's name. */
+function undoOfInput(situation: SourceChanged): string {
+  if (situation.value !== null) return `set it back to ${code(valueIn(HCL, situation.value))}`;
+
+  const { replacement, result } = substitutionOf(situation);
+  return replacement ? `change ${replacement} there${result}` : `undo that edit${result}`;
+}
+
+/** `replacement` is set if the source has the new words. `result` is a clause on the effect, or empty. */
+function substitutionOf({ words: [old, now], hasWords, restored: [path, previous] }: SourceChanged): {
+  replacement?: string;
+  result: string;
+} {
+  if (old === undefined || now === undefined) return { result: "" };
+
+  const result = path && previous ? `, so that ${code(path)} is ${code(previous)} again` : "";
+  if (hasWords) return { replacement: `${code(now)} back to ${code(old)}`, result };
+  return { result: result || `, which turned ${code(old)} into ${code(now)}` };
+}

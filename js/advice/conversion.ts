@@ -1,4 +1,4 @@
-// Words the fix for a type mismatch: which values to write in which type, and where.
+// Words the fix for a type mismatch: which values to write in which type.
 
 import type { ConvertedValue, StringDifference, TypeConversion } from "../generated/types.js";
 import type { Prose } from "../model/fix.js";
@@ -9,13 +9,8 @@ import type { ScalarType } from "../tools/tool-advice.js";
 import { snippetsOf } from "./edit.js";
 import type { AdviceContext, Wording } from "./template.js";
 
-const IF_OTHERS_UNCHANGED = "If other instances are unchanged, convert only this one's value.";
-const IF_INPUT_SHARED =
-  "If an unchanged resource also uses that input, convert the value for this instance only.";
-const IF_NO_INPUT_OR_SHARED =
-  "If no input supplies the value, or an unchanged resource also uses that input, convert the value for this instance only.";
-const IN_OTHER_CALLS = "Do the same in the other calls that have this mismatch.";
-const PIN_MODULE = "If you did not change that input, pin the previous version of the module.";
+const KEEP_OTHER_TYPES = "Any unchanged resource that uses the result must keep its type.";
+const PIN_MODULE = "If you upgraded the module, pin its previous version.";
 const BUILDER = "the template or function that builds the string";
 
 /** The reading of a type mismatch. Inside a string, more may differ than its rows show. */
@@ -26,19 +21,27 @@ export const DIFFERENCE = {
 } satisfies Record<StringDifference, string>;
 
 export function converting(conversion: TypeConversion, context: AdviceContext): Wording {
-  const { inString } = conversion;
-  const wording = { reading: DIFFERENCE[inString ?? "onlyTypes"], ...conversionWording(conversion, context) };
-  if (inString === null || context.target.isExternal) return wording;
+  const { inString, snippet } = conversion;
+  const step = conversionText(conversion, context);
+  const { text, more } = inString === null ? step : insideString(step.text, conversion, context);
 
-  return { ...wording, ...insideString(wording.text, conversion, context) };
+  return {
+    reading: DIFFERENCE[inString ?? "onlyTypes"],
+    text,
+    more: sentences(more, context.target.isExternal && PIN_MODULE),
+    snippets: snippet === null ? [] : snippetsOf(snippet, context),
+  };
+}
+
+function conversionText(conversion: TypeConversion, context: AdviceContext): Prose {
+  if (conversion.isShared) return whereTypeChanged(conversion, context);
+  return conversion.isLiteral ? ofConstant(conversion, context) : ofExpression(conversion.values, context);
 }
 
 /** In a template, the quotes decide the type, so no conversion helps there. */
-function insideString(firstStep: string, conversion: TypeConversion, { tool }: AdviceContext): Prose {
-  const { inString, input, call, source, otherInstances } = conversion;
-  const isAtResource = input === null && call === null;
-  const step = sentences(firstStep, isAtResource && otherInstances === "unknown" && IF_OTHERS_UNCHANGED);
-  const origin = isAtResource && source !== null && `The string uses ${code(source.address)}.`;
+function insideString(step: string, conversion: TypeConversion, { tool }: AdviceContext): Prose {
+  const { inString, isShared, source } = conversion;
+  const origin = !isShared && source !== null && `The string uses ${code(source.address)}.`;
   if (inString === "reformatted")
     return { text: `${step} Also undo any change to ${BUILDER}.`, more: origin };
 
@@ -47,73 +50,39 @@ function insideString(firstStep: string, conversion: TypeConversion, { tool }: A
   return { text: step, more: sentences(origin, alternative) };
 }
 
-function conversionWording(conversion: TypeConversion, context: AdviceContext): Wording {
-  const { values, input, call, otherInstances, snippet } = conversion;
-  const snippets = snippet === null ? [] : snippetsOf(snippet, context);
-  const place = input
-    ? `the ${code(input.name)} input of ${code(input.module)}`
-    : call && `the inputs of ${code(call.module)}`;
-  if (call?.sharesLiteral) {
-    const text = `${writeText(values)} only for ${code(call.module)}, because other calls share the literal in ${place}.`;
-    return { text: sentences(text, call.hasOthers && IN_OTHER_CALLS) };
-  }
-
-  if (place) {
-    const { text, more } = throughInput(conversion, place, context);
-    const exception = inputException(conversion, context);
-    return { text: sentences(text, call?.hasOthers && IN_OTHER_CALLS, exception), more, snippets };
-  }
-
-  if (otherInstances === "different") {
-    const scope = conversion.isLiteral ? "only in the affected instances" : "where its value is defined";
-    return { text: `${writeText(values)} ${scope}, because other instances share the expression.` };
-  }
-
-  const { text, more } = conversion.isLiteral
-    ? ofConstant(conversion, context)
-    : ofExpression(values, context);
-  return {
-    text,
-    more: sentences(more, otherInstances === "unknown" && IF_OTHERS_UNCHANGED),
-    snippets,
-  };
-}
-
-function throughInput(
-  { values, isLiteral, isInCollection }: TypeConversion,
-  input: string,
-  { tool, target }: AdviceContext,
-): Prose {
-  const [value] = values;
-  const isWholeInput = isLiteral && !isInCollection;
-  if (isWholeInput && value) return { text: `Write ${input} as a ${typeOf(value)}${soleValueText(values)}.` };
-
-  const alternative = target.isExternal ? PIN_MODULE : tool.conversions?.ofExpression;
-  return { text: `${writeText(values)} through ${input}.`, more: !isLiteral && alternative };
-}
-
-/** An input may be unchanged and used elsewhere. A literal of the new type is assumed to be the edit. */
-function inputException({ input, isLiteral }: TypeConversion, { target }: AdviceContext): string | false {
-  if (isLiteral || target.isExternal) return false;
-  return input === null ? IF_NO_INPUT_OR_SHARED : IF_INPUT_SHARED;
+/**
+ * Only the user's diff shows the place. Advice to convert for one instance would invite a conditional such as
+ * `var.dev ? "83" : 83`, which gives every instance a string.
+ */
+function whereTypeChanged({ values, isLiteral }: TypeConversion, context: AdviceContext): Prose {
+  const constant = isLiteral && soleValue(values);
+  const target = constant ? `${writeText(values)}, ${constant},` : writeText(values);
+  const remedy = `undo that edit, or add ${functionNames(values, context)} there`;
+  return { text: `${target} where the type changed: ${remedy}. ${KEEP_OTHER_TYPES}` };
 }
 
 function ofConstant({ values, isInCollection }: TypeConversion, { tool }: AdviceContext): Prose {
+  const constant = soleValue(values);
   return {
-    text: `${writeText(values)}${soleValueText(values)}.`,
+    text: constant ? `${writeText(values)}: ${constant}.` : `${writeText(values)}.`,
     more: isInCollection && tool.conversions?.ofCollection,
   };
 }
 
-function ofExpression(values: readonly ConvertedValue[], { tool, externalModule }: AdviceContext): Prose {
-  const { conversions } = tool;
-  if (conversions === undefined || externalModule !== null) return { text: `${writeText(values)}.` };
+function ofExpression(values: readonly ConvertedValue[], context: AdviceContext): Prose {
+  const { conversions } = context.tool;
+  if (conversions === undefined) return { text: `${writeText(values)}.` };
 
-  const functions = [...new Set(values.map((value) => conversions.functions[typeOf(value)]))];
   return {
-    text: `${writeText(values)}, for example with ${codeList(functions)}.`,
+    text: `${writeText(values)}, for example with ${functionNames(values, context)}.`,
     more: conversions.ofExpression,
   };
+}
+
+/** The tool's functions that convert to the old types. */
+function functionNames(values: readonly ConvertedValue[], { tool }: AdviceContext): string {
+  const functions = values.flatMap((value) => tool.conversions?.functions[typeOf(value)] ?? []);
+  return codeList([...new Set(functions)]);
 }
 
 /** Such as "Write `a` and `b` as strings and `c` as a number". */
@@ -125,8 +94,9 @@ export function writeText(values: readonly ConvertedValue[]): string {
   return `Write ${joined(phrases)}`;
 }
 
-function soleValueText([value, ...others]: readonly ConvertedValue[]): string {
-  return value?.recorded && others.length === 0 ? `: ${code(value.recorded)}` : "";
+/** The old value as code, if there is only one and its row shows it. */
+function soleValue([value, ...others]: readonly ConvertedValue[]): string | null {
+  return value?.recorded && others.length === 0 ? code(value.recorded) : null;
 }
 
 function typeOf({ oldType }: ConvertedValue): ScalarType {

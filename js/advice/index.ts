@@ -8,12 +8,12 @@ import { isDynamic, languageAdvice } from "../tools/pulumi.js";
 import { ACTIONS } from "./actions.js";
 import { CAUSES } from "./causes.js";
 import { DYNAMIC, DYNAMIC_VARIANTS } from "./dynamic.js";
-import { editing } from "./edit.js";
 import { MOVES } from "./moves.js";
 import { OWNERS } from "./owners.js";
 import { PREVIEWS } from "./previews.js";
 import { REVIEWS } from "./reviews.js";
 import type { AdviceContext, Templates, Wording } from "./template.js";
+import { undoing } from "./undo.js";
 import { VALUES } from "./values.js";
 
 const TEMPLATES: Templates = {
@@ -72,7 +72,7 @@ export function fixOf(advice: Advice, stack: Stack | undefined): Fix {
 function undoText(advice: Advice, context: AdviceContext): string {
   if (advice.undo === null) return "";
 
-  const { text, cost } = editing(advice.undo, { ...context, recurring: false }, ({ restore }) => ({
+  const { text, cost } = undoing(advice.undo, { ...context, recurring: false }, ({ restore }) => ({
     text: `${restore}.`,
   }));
   return sentences(text, externalModuleText(advice), cost);

@@ -8,7 +8,8 @@ use super::subject::Subject;
 use super::unconfirmed::UnconfirmedMoves;
 use crate::plan::{ChangeId, ReviewedPlan, is_change};
 use crate::schema::PlanCause;
-use std::collections::BTreeMap;
+use json_diff::sort::Gather;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The advice for one plan. It keeps the results that several resources share.
 pub struct PlanAdvice {
@@ -96,7 +97,7 @@ impl PlanAdvice {
         }
 
         let mut is_avoidable = is_settled(index, &advice) && !plan.has_real_root(index);
-        for root in plan.roots_of(index).into_iter().filter(|root| is_change(plan.happens(*root))) {
+        for root in roots_to_fix(plan, index) {
             let inherited = self.roots.entry(root).or_insert_with(|| explain(&Subject::new(plan, root)));
             is_avoidable &= is_settled(root, inherited) && !is_moved(root);
             advice.extend(inherited.iter().cloned());
@@ -107,6 +108,14 @@ impl PlanAdvice {
         }
         advice
     }
+}
+
+/// The changing roots of a resource's cascades. A spurious trigger takes the place of the resource that it
+/// replaces.
+fn roots_to_fix(plan: &ReviewedPlan, index: ChangeId) -> BTreeSet<ChangeId> {
+    let trigger_of = |id: ChangeId| plan.spurious_trigger(id).map(|trigger| trigger.root);
+    let roots = plan.roots_of(index).into_iter().filter(|root| is_change(plan.happens(*root)));
+    roots.map(|root| trigger_of(root).unwrap_or(root)).chain(trigger_of(index)).gather()
 }
 
 /// Whether a resource changes a security setting or a secret of its own. That may get no advice, yet no other fix removes it.

@@ -53,9 +53,8 @@ pub struct ModuleInputs {
     pub calls: Vec<ModuleInputs>,
     /// Stands for the call as a whole.
     pub call: Option<TracedOrigin>,
-    /// The caller's location and the name of the `module` block, such as `modules/app module.web`. `None` if
-    /// the caller itself has only one call.
-    pub shared_call_key: Option<String>,
+    /// Whether the module is downloaded, so that the user cannot edit it.
+    pub is_external: bool,
 }
 
 /// A `depends_on` argument.

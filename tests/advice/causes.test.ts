@@ -54,6 +54,37 @@ test.each(SCENARIOS)("the advice that Terraform confirmed for $name", ({ name, a
   if (never) expect(text).not.toMatch(never);
 });
 
+describe("a resource behind a trigger", () => {
+  const triggeredIn = (name: string) =>
+    recordedEdit(name).resources.filter(({ address }) =>
+      ["terraform_data.b", "terraform_data.c"].includes(address),
+    );
+
+  test.each([
+    "a spurious trigger",
+    "a spurious trigger with a further dependent",
+    "a spurious update as a trigger",
+  ])("is avoidable, and inherits the fix: %s", (name) => {
+    const resources = triggeredIn(name);
+    expect(resources).not.toEqual([]);
+    for (const { reallyChanges, fixes } of resources) {
+      expect(reallyChanges).toBe("no");
+      expect(fixes.filter(({ primary }) => primary)).toMatchObject([
+        { address: "terraform_data.a", when: "recommended" },
+      ]);
+    }
+  });
+
+  test.each([
+    "a trigger that also has an edit",
+    "a trigger with a copy of its mismatch",
+    "a trigger beside a forcing edit",
+    "a trigger that depends on a second one",
+  ])("really changes if Terraform still replaces it after the fix: %s", (name) => {
+    expect(triggeredIn(name)).toMatchObject([{ reallyChanges: "yes" }]);
+  });
+});
+
 describe("a deferred read", () => {
   test("names the pending resource if a reference defers it", () => {
     const { causes, resources } = recordedEdit("depends_on whose target does not change");

@@ -3,11 +3,14 @@
 import { type Plan, review } from "whyreplace";
 import { readPlan } from "./corpus.js";
 
-const PLANS: Record<string, object> = JSON.parse(readPlan("real-tools/terraform-edits.json").toString());
+const PLANS: Record<string, object | string> = JSON.parse(
+  readPlan("real-tools/terraform-edits.json").toString(),
+);
 
 export const RECORDED_EDITS = "Terraform 1.11.4, recorded by scripts/real-tools/terraform/advice.mjs";
 
 export function recordedEdit(name: string): Plan {
   if (!(name in PLANS)) throw new Error(`no recorded plan: ${name}`);
-  return review(JSON.stringify(PLANS[name]));
+  const plan = PLANS[name];
+  return review(typeof plan === "string" ? plan : JSON.stringify(plan));
 }

@@ -1,8 +1,11 @@
 // @ts-check
 // Edits whose advice promises a result, and near misses on which that advice would not work. They need no provider.
 
+import { SHARED_MODULES } from "./shared-modules.mjs";
+
 /**
  * Expressions by their place: `var.name`, `local.name`, or a block and an argument such as `module.app name`. `null` removes one.
+ * A place in a module starts with its folder, as in `web/var.port`.
  * @typedef {Record<string, string | null>} Places
  */
 
@@ -12,6 +15,7 @@
  * @property {Places} before
  * @property {Places} edit
  * @property {string[][]} [meanwhile] Commands to run before each plan.
+ * @property {boolean} [isText] Whether the report gets the plan's text instead of its JSON.
  * @property {RegExp} [advice] What the report must advise.
  * @property {RegExp} [never] What it must not advise.
  * @property {Places} [futile] The result of following `never`, after which Terraform must still destroy something.
@@ -180,7 +184,7 @@ const VALUES = [
     name: "a module input",
     before: { ...APP, "module.app name": '"shop"' },
     edit: { "module.app name": '"store"' },
-    advice: /Set the `name` input of `module.app` back to `"shop"`/,
+    advice: /If you changed the `name` input of `module.app`, set it back to `"shop"`/,
   },
   {
     name: "a variable in a module input",
@@ -238,7 +242,13 @@ const LISTS = [
     name: "an inserted element",
     before: { "var.zones": '["north", "south"]', ...numbered("var.zones") },
     edit: { "var.zones": '["north", "east", "south"]' },
-    advice: /Add new elements at the end of `var.zones`/,
+    advice: /Keep the previous order of `var.zones`, and add new elements at the end/,
+  },
+  {
+    name: "an element that is inserted while the list is sorted",
+    before: { "var.zones": '["south", "east"]', ...numbered("var.zones") },
+    edit: { "var.zones": '["east", "north", "south"]' },
+    advice: /previous order of `var.zones`/,
   },
   {
     name: "two removed elements",
@@ -359,10 +369,53 @@ const MOVES = [
   ),
 ];
 
+const TRIGGER = "terraform_data.b replace_triggered_by";
+const TRIGGERED = { "var.round": "3", [A]: "var.round", [TRIGGER]: "[terraform_data.a]" };
+const RETYPED = { "var.round": '"3"' };
+const CONVERTED = { [A]: "tonumber(var.round)" };
+const A_INPUT = "terraform_data.a input";
+
+/** @type {Scenario[]} */
+const TRIGGERS = [
+  ...Object.entries({
+    "a spurious trigger": {},
+    "a spurious trigger with a further dependent": {
+      "terraform_data.c triggers_replace": "terraform_data.b.id",
+    },
+    "a spurious update as a trigger": { [A]: null, [A_INPUT]: "var.round" },
+  }).map(([name, places]) => ({
+    name,
+    before: { ...TRIGGERED, ...places },
+    edit: RETYPED,
+    advice: /as a number/,
+    never: /replace_triggered_by/,
+  })),
+  ...Object.entries({
+    "a trigger that also has an edit": [{ [A_INPUT]: '"one"' }, { [A_INPUT]: '"two"' }],
+    "a trigger with a copy of its mismatch": [{ [A_INPUT]: "var.round" }, {}],
+    "a trigger beside a forcing edit": [{ [B]: '"one"' }, { [B]: '"two"' }],
+    "a trigger that depends on a second one": [
+      {
+        [VPC]: '"one"',
+        "terraform_data.a depends_on": "[terraform_data.vpc]",
+        [TRIGGER]: "[terraform_data.a, terraform_data.vpc]",
+      },
+      { [VPC]: '"two"' },
+    ],
+  }).map(([name, [places, edit]]) => ({
+    name,
+    before: { ...TRIGGERED, ...places },
+    edit: { ...RETYPED, ...edit },
+    futile: CONVERTED,
+  })),
+];
+
 /** @type {Scenario[]} */
 export const SCENARIOS = [
   ...VALUES,
   ...LISTS,
   ...DEFERRALS.map((each) => ({ ...each, edit: { [VPC]: '"two"' } })),
   ...MOVES,
+  ...TRIGGERS,
+  ...SHARED_MODULES,
 ];

@@ -10,7 +10,7 @@ import { gzipSync } from "node:zlib";
 import { FILES, SCENARIOS } from "../../../tests/terraform/edits.mjs";
 import { root, runAsScript } from "../../process.mjs";
 import { follow } from "./follow.mjs";
-import { applied, installedTools, planned } from "./workspace.mjs";
+import { applied, installedTools, planned, printed } from "./workspace.mjs";
 
 const RECORDING = join(root, "tests/corpus/real-tools/terraform-edits.json.gz");
 
@@ -28,7 +28,7 @@ await runAsScript(import.meta.url, async (/** @type {string[]} */ args) => {
       if (faults.length > 0) console.log(`${tool.title}, ${name}: ${faults.join("; ")}`);
     const [followed, missed] = [
       results.filter(({ advice }) => advice),
-      results.filter(({ never }) => never),
+      results.filter(({ never, futile }) => never ?? futile),
     ].map((all) => `${all.filter(({ faults }) => faults.length === 0).length} of ${all.length}`);
     console.log(
       `${tool.title}: the advice worked in ${followed} edits, and was absent in ${missed} near misses`,
@@ -36,8 +36,8 @@ await runAsScript(import.meta.url, async (/** @type {string[]} */ args) => {
     return results;
   });
   if (args.includes("--record") && wanted === "") {
-    const plans = Object.fromEntries(runs[0]?.map(({ name, plan }) => [name, JSON.parse(plan)]) ?? []);
-    writeFileSync(RECORDING, gzipSync(JSON.stringify(plans)));
+    const plans = runs[0]?.map(({ name, input, isText }) => [name, isText ? input : JSON.parse(input)]);
+    writeFileSync(RECORDING, gzipSync(JSON.stringify(Object.fromEntries(plans ?? []))));
   }
   if (runs.flat().some(({ faults }) => faults.length > 0)) throw new Error("some advice is wrong or missing");
 });
@@ -47,14 +47,15 @@ await runAsScript(import.meta.url, async (/** @type {string[]} */ args) => {
  * @param {import("../../../tests/terraform/edits.mjs").Scenario} scenario
  * @param {(plan: string) => Plan} review
  */
-function judge(tool, { before, edit, meanwhile = [], advice, never, futile }, review) {
+function judge(tool, { before, edit, meanwhile = [], isText, advice, never, futile }, review) {
   const state = applied(tool, filesOf(before));
   /** @type {(places: Places, commands?: string[][]) => string} */
   const planFor = (places, commands = []) =>
     planned(tool, filesOf(places), state, [...meanwhile, ...commands]);
   const after = { ...before, ...edit };
   const plan = planFor(after);
-  const report = review(plan);
+  const input = isText ? printed(tool, filesOf(after), state) : plan;
+  const report = review(input);
   const steps = adviceIn(report);
   report.dispose();
   const text = steps.map(({ fix }) => `${fix.text} ${fix.cost}`).join("\n");
@@ -71,7 +72,7 @@ function judge(tool, { before, edit, meanwhile = [], advice, never, futile }, re
       faults.push(String(error));
     }
   } else if (advice) faults.push(`unexpected advice: ${text}`);
-  return { plan, faults };
+  return { input, faults };
 }
 
 /**
@@ -101,14 +102,28 @@ function destroys(plan) {
 
 /** @type {(places: Places) => import("./workspace.mjs").Files} */
 function filesOf(places) {
+  const entries = Object.entries(places).map(([place, expression]) => {
+    const [, folder = "", local = ""] = /^(\w+\/)?(.*)/.exec(place) ?? [];
+    return { file: `${folder}main.tf`, place: local, expression };
+  });
+
+  const files = [...new Set(entries.map(({ file }) => file))];
+  const sources = files.map((file) => [file, sourceOf(entries.filter((entry) => entry.file === file))]);
+  return { ...FILES, ...Object.fromEntries(sources) };
+}
+
+/** @type {(entries: { place: string, expression: string | null }[]) => string} */
+function sourceOf(entries) {
   /** @type {Map<string, string>} */
   const bodies = new Map();
-  for (const [place, expression] of Object.entries(places)) {
+  for (const { place, expression } of entries) {
     if (expression === null) continue;
     const [head, argument] = blockOf(place);
-    bodies.set(head, `${bodies.get(head) ?? ""}  ${argument} = ${expression}\n`);
+    const assignment = `${argument} = ${expression}`;
+    const line = argument === "replace_triggered_by" ? `lifecycle { ${assignment} }` : assignment;
+    bodies.set(head, `${bodies.get(head) ?? ""}  ${line}\n`);
   }
-  return { ...FILES, "main.tf": [...bodies].map(([head, body]) => `${head} {\n${body}}\n`).join("") };
+  return [...bodies].map(([head, body]) => `${head} {\n${body}}\n`).join("");
 }
 
 /** @type {(place: string) => [head: string, argument: string]} */
@@ -117,7 +132,7 @@ function blockOf(place) {
   const [first, name = "", last] = address.split(".");
   if (first === "var") return [`variable "${name}"`, "default"];
   if (first === "local") return ["locals", name];
-  if (first === "module") return [`module "${name}"`, argument];
+  if (first === "module" || first === "output") return [`${first} "${name}"`, argument];
   if (first === "data") return [`data "${name}" "${last}"`, argument];
   return [first === "moved" ? first : `resource "${first}" "${name}"`, argument];
 }

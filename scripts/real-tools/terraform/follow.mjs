@@ -16,8 +16,40 @@ const PLACE = "(?:the `(?<input>\\w+)` input of )?`(?<block>[\\w.]+)`";
 /** @type {(groups: Record<string, string>) => string} */
 const placeOf = ({ block = "", input }) => (input === undefined ? block : `${block} ${input}`);
 
+/**
+ * The places that the user's own diff shows.
+ * @type {(context: { now: Places, before: Places }) => string[]}
+ */
+const editedPlaces = ({ now, before }) => Object.keys(now).filter((place) => now[place] !== before[place]);
+
+/** @type {Edit} */
+const undo = (_, context) =>
+  Object.fromEntries(editedPlaces(context).map((place) => [place, context.before[place] ?? null]));
+
 /** @type {[sentence: string, edit: Edit][]} */
 const EDITS = [
+  [
+    "where the type changed: undo that edit, or add `(?<convert>\\w+)\\(\\)` there",
+    ({ convert }, context) =>
+      Object.fromEntries(editedPlaces(context).map((place) => [place, `${convert}(${context.now[place]})`])),
+  ],
+  [
+    "Write `(?<name>\\w+)` as a \\w+, for example with `(?<convert>\\w+)\\(\\)`",
+    ({ name, convert }, { now, address }) => ({
+      [`${address} ${name}`]: `${convert}(${now[`${address} ${name}`]})`,
+    }),
+  ],
+  [
+    `If you changed ${PLACE}, set it back to \`(?<value>.+?)\``,
+    ({ value, ...groups }, context) =>
+      editedPlaces(context).includes(placeOf(groups))
+        ? { [placeOf(groups)]: value ?? null }
+        : undo({}, context),
+  ],
+  [
+    "Otherwise undo the edit in the module|if you changed that, or else in the module|Undo the edit that",
+    undo,
+  ],
   [
     `Set ${PLACE} back to \`(?<value>.+?)\``,
     ({ value, ...groups }) => ({ [placeOf(groups)]: value ?? null }),
@@ -33,7 +65,7 @@ const EDITS = [
     (groups, { before }) => ({ [placeOf(groups)]: before[placeOf(groups)] ?? null }),
   ],
   [
-    `Add new elements at the end of ${PLACE}`,
+    `Keep the previous order of ${PLACE}, and add new elements at the end`,
     (groups, { before, now }) => {
       const elements = [before, now].flatMap((places) => JSON.parse(places[placeOf(groups)] ?? "[]"));
       return { [placeOf(groups)]: JSON.stringify([...new Set(elements)]) };

@@ -8,7 +8,7 @@ use crate::advice::subject::Subject;
 use crate::model::ATTRIBUTES;
 use crate::model::address::is_data_source;
 use crate::plan::{CausalAttribute, ChangeId, ReviewedPlan, is_written_in, replaced_words};
-use crate::schema::{Action, EditSourceKind, PlanCause, PlanCauseKind};
+use crate::schema::{Action, EditSource, EditSourceKind, PlanCause, PlanCauseKind};
 use json_diff::path::Path;
 
 /// The resources of a cause whose values are examined.
@@ -79,9 +79,16 @@ fn changed_list(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
     if has_moves || is_revoked || is_looked_up(cause) {
         return None;
     }
-    Some(
-        subject.advice(Situation::ListChanged { change: cause.kind, source: cause.sources.first().cloned() }),
-    )
+
+    let source = cause.sources.first().cloned();
+    let is_guess = may_be_edited_in_module(subject, cause, source.as_slice());
+    Some(subject.advice(Situation::ListChanged { change: cause.kind, source, is_guess }))
+}
+
+/// Whether a source is the input of a local module. The edit may then be inside that module instead.
+fn may_be_edited_in_module(subject: &Subject, cause: &PlanCause, sources: &[EditSource]) -> bool {
+    let mut configurations = examined(subject, cause).filter_map(|each| each.change.written.as_ref());
+    configurations.any(|written| sources.iter().any(|source| written.is_input_of_local_module(source)))
 }
 
 /// A module's input changed, or a value or word that several resources share.
@@ -128,11 +135,12 @@ fn changed_source(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
             .iter()
             .all(|source| examined(subject, cause).any(|each| is_written_in(each.change, source, new)))
     });
+    let is_guess = may_be_edited_in_module(subject, cause, &sources);
     let is_spurious =
         forced(cause).flat_map(|id| subject.plan.causal_attributes(id)).all(CausalAttribute::is_spurious);
     Some(
         subject
-            .advice(Situation::SourceChanged { sources, value, words, has_words, restored })
+            .advice(Situation::SourceChanged { sources, value, words, has_words, restored, is_guess })
             .recommended_if(is_spurious),
     )
 }

@@ -25,5 +25,6 @@ mod security;
 mod setting_side;
 pub mod spelling;
 mod targets;
+mod triggers;
 pub mod verdicts;
 pub mod weak_evidence;

@@ -136,7 +136,7 @@ impl ReviewedPlan {
     }
 
     /// The verdict on a resource's own causes, and the parents whose verdicts it inherits.
-    fn own_verdict(&self, index: ChangeId) -> (ReallyChanges, Vec<ChangeId>) {
+    pub(super) fn own_verdict(&self, index: ChangeId) -> (ReallyChanges, Vec<ChangeId>) {
         let change = &self.changes()[index];
         if let Some(provider) = self.parents[index]
             && change.follows_provider()
@@ -220,6 +220,9 @@ impl ReviewedPlan {
             && matches!(change.pulumi.provider_change.as_deref(), Some(ProviderChange::Upgrade(_)));
         if follows_upgrade || self.awaited_update(index).is_some() || self.has_no_input_change(index) {
             return Some(ReallyChanges::Unknown);
+        }
+        if let Some(trigger) = self.spurious_trigger(index) {
+            return Some(trigger.really_changes);
         }
         (!change.other_reasons.is_empty()).then_some(ReallyChanges::Yes)
     }

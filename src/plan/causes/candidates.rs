@@ -235,24 +235,23 @@ pub fn key_source(created: &ResourceChange, block: &str, key: &str) -> Option<Ed
     origin.source().cloned()
 }
 
-/// The one module argument through which an attribute's change can be undone, and its JSON if it is a literal.
+/// The one module argument through which an attribute's change can be undone.
 pub fn traced_argument(
     plan: &ReviewedPlan,
     change: &ResourceChange,
     reviewed: &ReviewedResource,
     attribute: &CausalAttribute,
-) -> Option<(EditSource, Option<String>)> {
+) -> Option<EditSource> {
     let trace = change.written.as_ref()?.trace(&attribute.path().0)?;
     if let ([], [unset], false) = (&trace.origins[..], &trace.unset[..], trace.has_untraced_inputs) {
-        return Some((unset.clone(), None));
+        return Some(unset.clone());
     }
 
     let edit = OwnEdit::new(StackPosition::default(), &reviewed.documents, attribute)?;
     let origins = Candidates::new(plan, change, &edit)?.origins;
     let first =
         origins.first().filter(|first| origins.iter().all(|other| other.argument == first.argument))?;
-    let literal = if first.value.is_none() { first.constant.clone() } else { None };
-    Some((first.argument.clone()?, literal))
+    first.argument.clone()
 }
 
 /// Whether the plan shows the value of a variable or argument, and it has these words, which are given as JSON.
@@ -266,7 +265,7 @@ pub fn is_written_in(change: &ResourceChange, source: &EditSource, words: &str) 
 }
 
 /// Whether `part` occurs in `text`, and not inside a word.
-pub fn has_words(text: &str, part: &str) -> bool {
+fn has_words(text: &str, part: &str) -> bool {
     !part.is_empty()
         && text.match_indices(part).any(|(at, _)| {
             let joins = |inner: Option<char>, outer: Option<char>| {

@@ -38,7 +38,7 @@ use edits::OwnEdit;
 use links::Links;
 use stack::{StackChanges, StackPosition};
 
-pub use candidates::{has_words, is_written_in, traced_argument};
+pub use candidates::{is_written_in, traced_argument};
 pub use substitution::replaced_words;
 
 impl ReviewedPlan {

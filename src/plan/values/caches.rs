@@ -1,7 +1,7 @@
 //! Lookup tables over the values of a whole plan. Each is built on first use.
 
 use crate::plan::id::ChangeId;
-use crate::schema::{Action, EditSource};
+use crate::schema::EditSource;
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,27 +21,12 @@ pub struct SuppliedAttributes {
     pub unchanged_values: OnceCell<Vec<String>>,
 }
 
-/// By stack and key, the blocks that several module calls use.
-pub type SharedBlocks = BTreeMap<(usize, String), SharedBlock>;
-
-#[derive(Default)]
-pub struct SharedBlock {
-    /// Its resources in all calls.
-    pub instances: Vec<ChangeId>,
-    /// For each action, the first and the last instance by name. A module that contains both contains every
-    /// instance with that action.
-    pub extremes: Vec<ChangeId>,
-    /// The actions of the instances, by the `shared_call_key` of each enclosing module.
-    pub actions_by_call: BTreeMap<String, BTreeSet<Action>>,
-}
-
 #[derive(Default)]
 pub struct ValueCaches {
     pub(super) argument_uses: OnceCell<ArgumentUses>,
     /// The destroyed objects, each with one of its cloud IDs.
     pub(super) lost_ids: OnceCell<Vec<(ChangeId, String)>>,
     pub(super) shared_objects: OnceCell<SharedObjects>,
-    pub(super) shared_blocks: OnceCell<SharedBlocks>,
     pub(super) parts: PartIndexes,
     /// The removed objects whose users switch to a new, empty one.
     pub(super) superseded: OnceCell<BTreeSet<ChangeId>>,

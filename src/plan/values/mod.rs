@@ -13,7 +13,6 @@ pub mod own_name;
 mod parts;
 pub mod resource_values;
 pub mod settings;
-mod shared_blocks;
 mod shared_objects;
 mod superseded_stores;
 mod unchanged_arguments;

@@ -76,30 +76,18 @@ impl DeclaredModule {
             (Some((caller, ..)), Some((outer, _))) => caller.all_inputs(outer),
             _ => Vec::new(),
         };
-        let own = self.inputs.get_or_init(|| {
-            Rc::new(ModuleInputs {
-                shared_call_key: self.shared_call_key(),
-                ..inputs(module, self.variables())
-            })
-        });
+        let own = self.inputs.get_or_init(|| Rc::new(inputs(module, self.variables())));
         all.push(Rc::clone(own));
         all
     }
 
-    fn shared_call_key(&self) -> Option<String> {
-        let (caller, name, _) = self.caller.as_ref()?;
-        let is_shared = self.source.modules.is_repeated(&caller.location);
-        is_shared.then(|| format!("{} module.{name}", caller.location))
-    }
-
     fn written(&self, module: &Module, resource: Cursor) -> WrittenResource {
         let address = resource.text_of("address").unwrap_or_default();
-        let is_shared = self.source.modules.is_repeated(&self.location);
         let mut found = WrittenResource {
             inputs: self.all_inputs(module),
             traces: traces(module, resource, self.variables()),
             external_module: module.external(),
-            shared_block: is_shared.then(|| format!("{} {address}", self.location)),
+            is_in_shared_module: self.source.modules.is_repeated(&self.location),
             ..written(resource)
         };
 

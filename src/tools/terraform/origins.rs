@@ -71,7 +71,8 @@ pub fn inputs(module: &Module, variables: Option<Cursor>) -> ModuleInputs {
 
 fn own_inputs(module: &Module, variables: Option<Cursor>) -> ModuleInputs {
     let given = module.calls.map_or(variables, |(_, call)| call.get("expressions"));
-    let mut inputs = ModuleInputs { module: module.address(), ..ModuleInputs::default() };
+    let is_external = module.external().is_some();
+    let mut inputs = ModuleInputs { module: module.address(), is_external, ..ModuleInputs::default() };
     for (name, _) in given.map(Cursor::members).unwrap_or_default().take(MAX_INPUTS) {
         let mut tracer = Tracer { trace: AttributeTrace::default(), variables, followed: 0 };
         tracer.expression(module, &[format!("var.{name}")], None, true);

@@ -43,6 +43,9 @@ pub fn follow(builder: &mut PlanBuilder, top: Cursor) {
     for change in builder.changes.iter_mut().filter(|change| is_triggered(change)) {
         let used = change.dependencies.iter().map(|used| used.address.as_str());
         if let Some(trigger) = trigger(&change.name, &used.collect::<Vec<_>>(), &recorded, &changing) {
+            let mut dependencies = recorded.get(&change.name).into_iter().flatten();
+            change.terraform.has_sole_trigger =
+                dependencies.all(|name| *name == trigger || !changing.contains(name));
             change.dependencies.push(Dependency::new(trigger, LinkKind::Trigger));
         }
     }

@@ -181,10 +181,7 @@ describe("Terraform", () => {
       { ...deleted("no_module"), expressions: {}, call: { source: "./m" } },
       "terraform state rm 'module.m.acme_app.main'",
     ],
-    [
-      { ...FROM_VARIABLE, call: { source: "acme/app/acme", expressions: { v: constant(80) } } },
-      'module "m" {',
-    ],
+    [{ ...FROM_VARIABLE, call: { source: "acme/app/acme", expressions: { v: constant(80) } } }, ""],
     [{ ...FROM_VARIABLE, call: { source: "./m", expressions: { v: constant(79) } } }, ""],
   ])("offers only code that this user can apply: %#", (scenario, firstLine) => {
     expect(firstCode(terraform(scenario)).split("\n")[0]).toBe(firstLine);

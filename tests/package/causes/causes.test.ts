@@ -79,7 +79,17 @@ describe("a traced value", () => {
       calls: { inner: naming("var.label") },
     };
     const plan = modulePlan([named("module.a.module.inner.t.r", "old", "new")], { calls: { a: outer } });
-    expect(causesOf(plan)).toMatchObject([{ kind: "value", sources: ["module.a label"], probable: false }]);
+    expect(causesOf(plan)).toMatchObject([{ kind: "value", sources: ["module.a label"], probable: true }]);
+  });
+
+  test.each([
+    { source: "./app", probable: true },
+    { source: "acme/app/acme", probable: false },
+  ])("is only probable for an input if the user can edit the module: $source", ({ source, probable }) => {
+    const plan = modulePlan([named("module.a.t.r", "old", "new")], {
+      calls: { a: { ...naming(literal("new")), source } },
+    });
+    expect(causesOf(plan)).toMatchObject([{ sources: ["module.a title"], probable }]);
   });
 
   test("ignores inputs that the caller does not set, and switches", () => {

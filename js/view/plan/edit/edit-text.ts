@@ -18,17 +18,17 @@ const HEADINGS = {
   resource: () => [],
   value: valueHeading,
   substitution: valueHeading,
-  shift: (cause) => rich`${listName(cause)} changed${SHIFTS}`,
-  reorder: (cause) => rich`${listName(cause)} was reordered`,
+  shift: (cause) => rich`${listName(cause)} ${likely(cause)}changed${SHIFTS}`,
+  reorder: (cause) => rich`${listName(cause)} was ${likely(cause)}reordered`,
   // A cause has a path only if there is a single element.
   insertion: (cause) =>
     cause.path === null
-      ? rich`${listName(cause)} is longer${SHIFTS}`
-      : rich`An element${element(cause, cause.new)} was inserted into ${listName(cause, "the")}`,
+      ? rich`${listName(cause)} is ${likely(cause)}longer${SHIFTS}`
+      : rich`An element${element(cause, cause.new)} was ${likely(cause)}inserted into ${listName(cause, "the")}`,
   removal: (cause) =>
     cause.path === null
-      ? rich`${listName(cause)} is shorter${SHIFTS}`
-      : rich`An element${element(cause, cause.old)} was removed from ${listName(cause, "the")}`,
+      ? rich`${listName(cause)} is ${likely(cause)}shorter${SHIFTS}`
+      : rich`An element${element(cause, cause.old)} was ${likely(cause)}removed from ${listName(cause, "the")}`,
   rename: renameHeading,
   key: keyHeading,
   "module-removal": ({ old }) => rich`${old === null ? "A module" : code(old)} was removed`,
@@ -57,6 +57,10 @@ function listName(cause: PlanCause, article = "The"): RichText {
   const [source] = outermost(cause);
   return source ? sourceName(source, article) : [article === "The" ? "A list" : "a list"];
 }
+
+/** Hedges a statement on a module's input, because the module may have changed the list instead. */
+const likely = (cause: PlanCause): string =>
+  cause.probable && outermost(cause).some(isArgument) ? "likely " : "";
 
 const element = ({ path }: PlanCause, value: string | null): RichText =>
   path === null || value === null ? [] : rich` with ${code(`${path} = ${value}`)}`;

@@ -59,7 +59,8 @@ export function editView(
     listed.length > 0 ? groupValues(listed as NonEmpty<Resource>, options, variantOf) : undefined;
   const items = values?.members.items ?? [];
 
-  const advice = editAdvice(group, cause, options);
+  const variants = values?.variants ?? 1;
+  const advice = editAdvice(group, cause, options, variants > 1);
   const heading = resourceHeading(roots[0], options.qualified);
   const isUniform = roots.every(({ impact }) => impact.dataLoss === roots[0].impact.dataLoss);
 
@@ -71,7 +72,7 @@ export function editView(
     attributes: values?.attributes ?? [],
     folded: values?.folded ?? [],
     members: { items, omitted: roots.length - folded - sumBy(items, ({ count }) => count) },
-    variants: values?.variants ?? 1,
+    variants,
     cause: editHeading(cause),
     causeIsInDiff: false,
     causeIsProbable: false,

@@ -7,7 +7,7 @@
 //   references  No snippet, and no `name = value` in a sentence, puts a literal in place of a reference.
 //   works       After the first advice is followed, a new plan replaces nothing and has the wanted edit.
 
-import { CONVERSIONS, configuration, convert, referencesOf } from "./scenarios.mjs";
+import { CONVERSIONS, configuration, referencesOf } from "./scenarios.mjs";
 
 /** @typedef {import("../../../../js/model/report.js").Plan} Plan */
 /** @typedef {import("../../../../js/model/fix.js").Fix} Fix */
@@ -111,11 +111,7 @@ function followed(fixes, { path, before, after }) {
 
     const type = word === "Boolean" ? "bool" : /** @type {"string" | "number"} */ (word);
     const literal = /: `([^`]+)`\./.exec(summary)?.[1];
-    if (target === `the \`${after.key}\` input of \`module.app\`` && literal !== undefined)
-      setup.value = JSON.parse(literal);
-    else if (summary.includes(`through the \`${after.key}\` input of`))
-      setup.value = convert(type, after.value);
-    else if (target === `\`${path}\``) setup.rewrite = (use) => literal ?? `${CONVERSIONS[type]}(${use})`;
+    if (target === `\`${path}\``) setup.rewrite = (use) => literal ?? `${CONVERSIONS[type]}(${use})`;
   }
   return setup;
 }

@@ -67,7 +67,7 @@ export const CONVERSIONS = { string: "tostring", number: "tonumber", bool: "tobo
 const expression = (text) => `\${${text}}`;
 
 /** @type {(type: Type, value: Scalar) => Scalar} */
-export const convert = (type, value) => (type === "string" ? String(value) : JSON.parse(String(value)));
+const convert = (type, value) => (type === "string" ? String(value) : JSON.parse(String(value)));
 
 /** @satisfies {Record<string, (setup: Omit<Setup, "origin" | "input">) => Origin>} */
 const ORIGINS = {
