@@ -89,7 +89,7 @@ export const OWNERS = {
   }),
   BecomesUnknown: (situation, context) => ({
     reading: `The state has no ${namesIn(situation.properties)}, and the plan makes ${it(situation)} unknown.`,
-    text: `If you did not set ${it(situation)}, this suggests a provider bug or upgrade: ${UPGRADE}.`,
+    text: `If you did not set ${it(situation)} and nothing else changes, this suggests a provider bug or upgrade: ${UPGRADE}.`,
     more: stopgap("Until then", situation, context),
   }),
   ProviderSetting: ({ properties }) => ({

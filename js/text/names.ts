@@ -57,3 +57,6 @@ export function addressParts(address: string): { module: string; name: string } 
 
 /** Maps a path in an attribute that includes provider defaults to the configured attribute. */
 export const configuredPath = (path: string | null) => path?.replace(/^tags_?all/i, "tags");
+
+/** The address of a resource whose heading was cut off. */
+export const UNKNOWN_ADDRESS = "(unknown resource)";

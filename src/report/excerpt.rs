@@ -5,11 +5,12 @@ use crate::diagnostics::diagnostic;
 use crate::diff::decide::{Documents, PlanMetadata};
 use crate::input::align::AlignedPair;
 use crate::input::dispatch::with_server_fields;
-use crate::input::excerpt::Excerpt;
+use crate::input::excerpt::{DiffSource, Excerpt};
 use crate::rules::{Rules, Scope, Word};
 use crate::schema::Diagnostic;
 use crate::secret_names::NameKind;
 use crate::secrets::SecretTexts;
+use crate::syntax::cursor::Cursor;
 use json_diff::json::LineIndex;
 use json_diff::path::{Path, Step};
 use std::rc::Rc;
@@ -20,6 +21,19 @@ pub fn is_at_top_level(documents: &Documents) -> bool {
         .excerpt
         .as_ref()
         .is_none_or(|excerpt| excerpt.hidden_parents.is_empty() && excerpt.files.is_empty())
+}
+
+/// Whether `helm diff` shows `metadata.name` on one side only. Its heading pairs the two sides by name, so the
+/// other line has moved out of the excerpt.
+pub fn has_moved_name(documents: &Documents) -> bool {
+    let header = documents.excerpt.as_ref().and_then(|excerpt| excerpt.header.as_ref());
+    if !header.is_some_and(|header| header.source == DiffSource::Helm) {
+        return false;
+    }
+
+    let [old, new] = [&documents.old, &documents.new].map(|document| Cursor::root(document));
+    let has_name = |object: Cursor| object.get("metadata").is_some_and(|metadata| metadata.has("name"));
+    old.is_map() && new.is_map() && has_name(old) != has_name(new)
 }
 
 /// Applies each rule in every file of a diff, and none below a hidden parent.

@@ -2,7 +2,8 @@
 
 use super::coverage::coverage;
 use super::excerpt::{
-    excerpt_diagnostics, is_at_top_level, unread_secrets, with_excerpt_metadata, with_excerpt_rules,
+    excerpt_diagnostics, has_moved_name, is_at_top_level, unread_secrets, with_excerpt_metadata,
+    with_excerpt_rules,
 };
 use super::explained_decision::{DisplayContext, ExplainedDecision};
 use super::object_rules::{is_used_in_stream, with_object_rules, with_stream_secrets};
@@ -139,7 +140,6 @@ impl ReviewedPair {
             remote.as_deref(),
             excerpt.and_then(Excerpt::kubernetes_name).is_some(),
         );
-        let only_secrets = aligned.has_note(Code::ShapesDiffer) || excerpt.is_some_and(Excerpt::is_accepted);
         let in_force = with_provider_rules(
             in_force,
             facts.as_mut(),
@@ -147,7 +147,7 @@ impl ReviewedPair {
             remote.as_deref(),
             &options,
             inference,
-            only_secrets,
+            FactScope::of(&documents, &aligned),
         );
 
         let plan_metadata = match remote {
@@ -428,14 +428,14 @@ fn with_provider_rules(
     remote: Option<&Document>,
     options: &Options,
     inference: Option<Inference>,
-    only_secrets: bool,
+    scope: FactScope,
 ) -> Rc<Rules> {
     let [old, new] = &aligned.documents;
     let documents: Vec<&Document> = [&**old, &**new].into_iter().chain(remote).collect();
     let is_type_uncertain = facts.is_none() || inference.is_some();
 
     if let Some(applied) = facts {
-        rules = with_fact_rules(&rules, applied, &documents, inference, only_secrets);
+        rules = with_fact_rules(&rules, applied, &documents, inference, scope);
     }
     if is_type_uncertain && let Some(lookup) = &options.facts {
         rules = with_fitting_secrets(rules, lookup, &documents);
@@ -465,22 +465,49 @@ fn first_document_warning(documents: &Documents) -> Option<Diagnostic> {
     })
 }
 
-/// Adds the rules derived from provider facts. Only `secret` rules apply to documents that could not be aligned, and to those on
-/// which the API server itself has answered.
+/// Which of the rules from provider facts apply.
+#[derive(Clone, Copy)]
+enum FactScope {
+    All,
+    /// The object is known to keep its name, so `metadata.name` forces nothing.
+    WithoutName,
+    /// The documents could not be aligned, or the API server itself has answered.
+    OnlySecrets,
+}
+
+impl FactScope {
+    fn of(documents: &Documents, aligned: &AlignedPair) -> FactScope {
+        if aligned.has_note(Code::ShapesDiffer)
+            || documents.excerpt.as_deref().is_some_and(Excerpt::is_accepted)
+        {
+            FactScope::OnlySecrets
+        } else if has_moved_name(documents) {
+            FactScope::WithoutName
+        } else {
+            FactScope::All
+        }
+    }
+}
+
+/// Adds the rules derived from provider facts.
 fn with_fact_rules(
     rules: &Rules,
     applied: &mut AppliedFacts,
     documents: &[&Document],
     inference: Option<Inference>,
-    only_secrets: bool,
+    scope: FactScope,
 ) -> Rc<Rules> {
     let mut of_facts = applied.apply(documents, rules);
     if let Some(inference) = inference {
         inference.unsettled.withdraw_from(&mut of_facts, &applied.facts);
     }
-    if only_secrets {
-        for rule in &mut of_facts {
-            *rule = rule.keeping(&|term| term.word == Word::Scope(Scope::Secret));
+    match scope {
+        FactScope::All => {}
+        FactScope::WithoutName => of_facts.retain(|rule| !rule.pattern.keys().eq(["metadata", "name"])),
+        FactScope::OnlySecrets => {
+            for rule in &mut of_facts {
+                *rule = rule.keeping(&|term| term.word == Word::Scope(Scope::Secret));
+            }
         }
     }
     combined_rules(rules, of_facts)

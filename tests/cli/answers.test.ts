@@ -20,10 +20,10 @@ const DATABASE = withoutSummary(
 );
 
 describe.each([FILES, DATABASE])("a fragment (%#)", (text) => {
-  test("has one note, its data loss, and no steps or footers", () => {
+  test("has one note, its data loss, and no totals, steps or footers", () => {
     const { stdout } = run(text);
     expect([/^note:/m, /^Plan:/m, /^Data loss/m, /^ +1\. /m].map((each) => count(stdout, each))).toEqual([
-      1, 1, 1, 0,
+      1, 0, 1, 0,
     ]);
     expect(stdout).not.toMatch(/harmless/i);
   });

@@ -53,3 +53,51 @@ describe("without a heading, the type", () => {
     ["the names say too little", "~ backtrack_window = 1 -> 2"],
   ])("stays unknown if %s", (_, text) => expect(report(text).resources).toMatchObject([{ type: "" }]));
 });
+
+describe("the quiet form", () => {
+  const UNMARKED = "~ size = 1 -> 2";
+  const block = (plan: string) => plan.split("\n\n")[1] ?? "";
+  const HEADED = block(planText("replace", [FORCING]));
+  const notes = (text: string) => run(text).stdout.match(/^note: .*(\n {2}.*)*/gm);
+
+  test.each([
+    [HEADED, "changes may be missing."],
+    [FORCING, "changes may be missing, and paths may be nested."],
+    [UNMARKED, "this may be a replacement, and paths may be nested."],
+    ["  ~ size: 1 => 2", "this may be a replacement, and paths may be nested."],
+    ["[urn=urn:pulumi:dev::shop::a:b:C::d]\n  ~ size: 1 => 2", "this may be a replacement."],
+    [`${UNMARKED}\n\n${HEADED}`, "an update may be a replacement, and paths may be nested."],
+  ])("has one note on one line (%#)", (text, note) => {
+    expect(notes(text)).toEqual([`note: incomplete plan: ${note}`]);
+  });
+
+  test("keeps a note that contradicts the summary", () => {
+    const { stdout } = run(`${UNMARKED}\n\nPlan: 1 to add, 0 to change, 1 to destroy.\n`);
+    expect(stdout.replace(/\s+/g, " ")).toMatch(/the summary has 1 to add.* may be a replacement.* nested/);
+  });
+
+  test("keeps totals that count several resources, and a remark on a known type", () => {
+    expect(run(`${HEADED}\n\n${HEADED.replaceAll("main", "spare")}`).stdout).toMatch(/^Plan: 2 to replace/);
+    expect(run(HEADED).stdout).toMatch(/^-\/\+ demo_thing\.main[\s\S]*whether demo_thing is stateful/);
+  });
+
+  test("keeps an alert", () => {
+    const database = block(planText("replace", [FORCING], "aws_db_instance"));
+    expect(run(database).stdout).toMatch(/^(Possible d|D)ata loss in 1 resource/);
+  });
+
+  test.each([[["--verbose"]], [["--markdown"]], [["--fail-on", "delete"]]])(
+    "is not used with %j",
+    (flags) => {
+      const stdout = run(FORCING, ...flags).stdout.replace(/\s+/g, " ");
+      for (const part of ["1 to replace", "unknown resource", "Paths are relative", "heading is missing"])
+        expect(stdout).toContain(part);
+      expect(run(UNMARKED, ...flags).stdout.replace(/\s+/g, " ")).toContain("may be a replacement");
+    },
+  );
+
+  test("leaves the JSON whole", () => {
+    expect(report(FORCING).resources[0].fixes[0].cost).toContain("Paths are relative");
+    expect(report(UNMARKED).diagnostics[0].notes[0]).toContain("may be a replacement");
+  });
+});

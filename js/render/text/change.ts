@@ -57,7 +57,8 @@ export function changeLines(
       indent(wrap([styled("yellow", keyLineCaption(line))], columns - 2, "    "), 2),
     );
 
-  const width = columns - BODY_INDENT;
+  const margin = change.omitsHeading ? 2 : BODY_INDENT;
+  const width = columns - margin;
   const body = [
     ...remarksOf(change, alerted).flatMap((remark) => wrap(richLine(remark), width)),
     ...revisionHalves(change).map((half) => headingLine(half, [half.name])),
@@ -67,7 +68,8 @@ export function changeLines(
     ...(change.cascade ? treeLines(change.cascade, width) : []),
     ...change.advice.flatMap((advice) => adviceLines(advice, width)),
   ];
-  return [headingLine(change, change.title, 3), ...swapLines(change), ...indent(body, BODY_INDENT)];
+  const heading = change.omitsHeading ? [] : [headingLine(change, change.title, 3)];
+  return [...heading, ...swapLines(change), ...indent(body, margin)];
 }
 
 function swapLines({ successor }: ChangeView): Line[] {

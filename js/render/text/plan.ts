@@ -21,7 +21,7 @@ export function planLines({ causes, summary, risk, sections, resolved }: PlanVie
   const alerted = alertedResources(summary);
   const print = (alert: PlanAlert) => alertLines(alert, columns);
   return paragraphs([
-    [totalsLine(summary), ...(overview === "" ? [] : [[styled("bold", `${overview}.`)]])],
+    [...totalsLines(summary), ...(overview === "" ? [] : [[styled("bold", `${overview}.`)]])],
     ...summary.alerts.filter(({ level }) => level !== "note").map(print),
     summary.alerts.filter(({ level }) => level === "note").flatMap(print),
     ...sections.map((section) => sectionLines(section, columns, alerted)),
@@ -31,11 +31,12 @@ export function planLines({ causes, summary, risk, sections, resolved }: PlanVie
   ]);
 }
 
-const totalsLine = ({ subject, headline }: PlanSummary): Line => [styled("bold", `${subject}: ${headline}.`)];
+const totalsLines = ({ subject, headline, quiet }: PlanSummary): Line[] =>
+  quiet?.action ? [] : [[styled("bold", `${subject}: ${headline}.`)]];
 
 /** Repeats the totals and the gravest alerts at the end of a report whose start has scrolled away. */
 export const closingLines = ({ summary }: PlanView, columns: number): Line[] => [
-  totalsLine(summary),
+  ...totalsLines(summary),
   ...summary.alerts.flatMap((alert) =>
     alert.level === "note" ? [] : alertLines({ ...alert, details: [] }, columns),
   ),

@@ -105,11 +105,15 @@ export class StackCards {
     const hasOtherCards = hasSections || this.#cardCount > 1;
     for (const { card, resources } of this.#sharedCards.values()) {
       const title = card.kind === "other" && hasOtherCards ? [otherTitle] : card.title;
-      yield { card: { ...card, title, totals: totalsLabel(resources) }, slots: [] };
+      yield { card: { ...card, title, totals: this.#totals(resources) }, slots: [] };
     }
 
     yield* this.#sectionParts();
     yield* this.#closingParts().filter(({ card, slots }) => slots.length + card.traces.items.length > 0);
+  }
+
+  #totals(resources: readonly Resource[]): string {
+    return this.#options.quiet?.action ? "" : totalsLabel(resources);
   }
 
   #slots(resources: readonly Resource[], group: ChangeGroup, explain: () => GroupExplanation): RowSlot[] {
@@ -166,7 +170,7 @@ export class StackCards {
     const title = spuriousTitle(group.roots, view);
     const card = {
       ...this.#card("cause", title ?? headingOf(view)),
-      totals: totalsLabel(membersOf(group)),
+      totals: this.#totals(membersOf(group)),
       notes: nonEmpty(title ? [] : view.assessment, ...view.notes, elsewhereNote(group, resources)),
       advice,
       faultyDiff: faultyDiffOf(group.roots[0]),

@@ -5,6 +5,7 @@ import { countBy, groupBy, type Truncated, truncate } from "../../text/collectio
 import { displayName } from "../plan/resource/labels.js";
 import { linkedName } from "../plan/resource/links.js";
 import { dataAssurance, otherRisks } from "../plan/summary/other-risks.js";
+import { withoutUntyped } from "../plan/summary/quiet-form.js";
 import type { RiskStatement } from "../plan/summary/risk-statement.js";
 import { RISK_KINDS, risksOf } from "../plan/summary/risks.js";
 import type { PlanHeading } from "../report.js";
@@ -22,9 +23,14 @@ export interface RiskList {
   risksOfRow(resource: Resource): RiskLabel[];
 }
 
-export function riskList(plan: PlainPlan, { risk: { worst }, isIncomplete }: PlanHeading): RiskList {
+export function riskList(plan: PlainPlan, { risk: { worst }, isIncomplete, summary }: PlanHeading): RiskList {
   const risks = risksOf(plan.resources);
-  const statements = otherRisks(risks, worst, plan.stacks, plan.resources);
+  const statements = otherRisks(
+    summary.quiet ? withoutUntyped(risks) : risks,
+    worst,
+    plan.stacks,
+    plan.resources,
+  );
   statements.sort((a, b) => rankOf(a) - rankOf(b));
 
   const inTitle = worst === "none" || UNLINKED_TITLES.includes(worst) ? undefined : risks.get(worst);

@@ -16,7 +16,7 @@ import { conditionValues, mayBeTurnedOff } from "../template/conditions.js";
 import type { AttributeView, ChangeView, FoldedCount, ViewOptions } from "../types.js";
 import { attributeView, needsFinding, securityAt, valueRow, withOneCondition } from "./attribute.js";
 import { isDocument } from "./display.js";
-import { type FoldedRows, type Folding, foldRows, isUnknown } from "./fold.js";
+import { type FoldedRows, type Folding, foldRows, isUnknown, propertyOf } from "./fold.js";
 import { foldedCounts } from "./folded.js";
 import { blockOf } from "./grants.js";
 import { displayPath } from "./json-format.js";
@@ -41,10 +41,19 @@ export function foldedRows(
     showsAll: options.verbose,
     isNewObject: isReplaced,
     hasUnknownCause: isReplaced && resource.because.length === 0,
-    mayRecur: options.asksAboutUpdates === true,
+    mayRecur: options.isQuestion === true,
     listsChangedSecrets: options.tool?.appliesPlan === true,
     ...folding,
   });
+}
+
+/** Whether a row's property is named by a fix that even a review prints. */
+function isNamedByFix(row: DiffRow, { fixes }: Resource): boolean {
+  const printed = fixes.filter(
+    ({ primary, when, notable }) => primary && (when === "recommended" || notable),
+  );
+  const spans = printed.flatMap(({ text }) => text.match(/`[^`]*`/g) ?? []);
+  return spans.some((span) => /\w+/.exec(span)?.[0] === propertyOf(row));
 }
 
 export function attributesOf(
@@ -52,7 +61,8 @@ export function attributesOf(
   options: ViewOptions,
   folding: Partial<Folding> = {},
 ): DiffView {
-  const { shown, folded } = foldedRows(resource, options, folding);
+  const isAdvised = (row: DiffRow) => isNamedByFix(row, resource);
+  const { shown, folded } = foldedRows(resource, options, { isAdvised, ...folding });
   const sources = sourcesOf(shown.filter(needsFinding), resource);
   const isUpdateWithValues = happensTo(resource).action === "update" && !shown.every(lacksValues);
   const view = (row: DiffRow): AttributeView => ({

@@ -24,8 +24,13 @@ pub fn becomes_unknown(changed: &ChangedAttributes) -> Option<Advice> {
     })
 }
 
-/// Only an attribute changes that merges the provider's defaults, such as `tags_all`.
+/// Only an attribute changes that merges the provider's defaults, such as `tags_all`. A cut block may have lost
+/// the same change to `tags`.
 pub fn provider_setting(changed: &ChangedAttributes) -> Option<Advice> {
+    if changed.change.printed.is_cut {
+        return None;
+    }
+
     advise(changed, Diagnosis::ProviderSetting, |properties| Situation::ProviderSetting { properties })
 }
 

@@ -1,5 +1,6 @@
 //! Rules for providers that are resources of the plan, and for resources whose provider changes.
 
+use crate::advice::attributes::is_named;
 use crate::advice::situation::{Advice, Situation};
 use crate::advice::subject::{Subject, properties_at};
 use crate::model::ProviderChange;
@@ -78,6 +79,7 @@ pub fn upgraded_default(subject: &Subject) -> Option<Advice> {
     let ProviderChange::Upgrade(providers) = provider_change(subject)? else { return None };
     let fits = |attribute: &CausalAttribute| {
         attribute.diagnosis != Diagnosis::Changed
+            && is_named(attribute.path())
             && !attribute.is_unknown()
             && !attribute.is_security_setting
             && !attribute.is_spurious()

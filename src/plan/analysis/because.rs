@@ -39,15 +39,17 @@ impl ReviewedPlan {
             None => events(change, action, self).into_iter().map(|event| self.event(index, event)).collect(),
         };
 
-        if matches!(action, Action::Update | Action::Replace) {
+        if matches!(action, Action::Update | Action::Replace) && !change.may_lack_marked_line() {
             self.add_attribute_causes(index, action, &mut causes);
             for (path, event) in self.valueless_causes(index).take(MAX_CAUSES) {
                 let valueless = self.valueless_cause(index, path, *event);
                 causes.retain(|because| because.path != valueless.path);
                 causes.push(valueless);
             }
-            // A new provider can replace a resource whatever else changes, so it must not end up among "2 more".
-            if change.pulumi.provider_change.is_some() {
+            if is_upgraded_beside_change(change) {
+                causes.retain(|because| because.event != Some(Event::Provider));
+            } else if change.pulumi.provider_change.is_some() {
+                // A new provider can replace a resource whatever else changes, so it must not end up among "2 more".
                 causes.order_by_key(|because| because.path.as_deref() != Some("provider"));
             }
             if self.has_rival_causes(index) {
@@ -181,7 +183,8 @@ impl ReviewedPlan {
         if change.changes_secrecy {
             return Some(self.event(index, Event::Sensitivity));
         }
-        if change.pulumi.provider_change.is_some() && self.is_modified(index) {
+        let has_new_provider = change.pulumi.provider_change.is_some() && !is_upgraded_beside_change(change);
+        if has_new_provider && self.is_modified(index) {
             return Some(self.event(index, Event::Provider));
         }
         if self.has_no_input_change(index) {
@@ -437,4 +440,11 @@ pub fn is_named_by_step(change: &ResourceChange, path: &Path) -> bool {
         return true;
     };
     changed.iter().chain(&change.replace_paths).any(|named| named.name() == path.name())
+}
+
+/// Whether a replacement has a row for an upgrade of its default provider, which it gets only beside another
+/// change. Such an upgrade rarely replaces anything.
+fn is_upgraded_beside_change(change: &ResourceChange) -> bool {
+    matches!(change.pulumi.provider_change.as_deref(), Some(ProviderChange::Upgrade(_)))
+        && change.printed.valueless_changes.iter().any(|(_, event)| *event == Event::Provider)
 }

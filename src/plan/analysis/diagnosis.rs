@@ -3,7 +3,7 @@
 use super::analyzed::Diagnosis;
 use super::generated_names::{differ_in_suffix, differ_in_timestamp};
 use crate::model::engine_keys::DEFAULTS;
-use crate::model::{ATTRIBUTES, ResourceChange, ResourceSide, Truth};
+use crate::model::{ATTRIBUTES, ResourceChange, ResourceSide, Truth, WrittenResource};
 use crate::plan::values::known::KnownValue;
 use crate::providers::quirks::{AttributeFact, ResourceKnowledge, attribute_names};
 use crate::report::{AssessedDifference, ReviewedResource};
@@ -191,14 +191,35 @@ impl Diagnoser<'_> {
         }
 
         let path = &difference.path;
+        let is_nested = path.0.len() > 1;
+        if (is_nested && difference.forces_replace) || !self.is_attribute(path) {
+            return false;
+        }
+
         let may_be_configured = match &self.change.written {
+            Some(written) if is_nested => may_set_unknown(written, &path.0),
             Some(written) => written.properties.contains(&path.first_name()),
             None => self.has_other_pending,
         };
         self.change.tool.plans_state
             && !may_be_configured
-            && path.0.len() == 1
             && self.reviewed.documents.old_side().is_unset(path) == Truth::Yes
+    }
+
+    /// Whether an unknown value is an attribute, which a provider can add. A new element or map entry, such as
+    /// an environment variable, comes from the configuration.
+    fn is_attribute(&self, path: &Path) -> bool {
+        if self.change.printed.unknown_map_entries.iter().any(|entry| entry.contains(path)) {
+            return false;
+        }
+
+        match path.0.as_slice() {
+            // Unlike text, JSON does not distinguish a map from an object.
+            [.., Step::Key(_), Step::Key(_)] => {
+                self.change.has_elided_values() || self.change.written.is_some()
+            }
+            steps => matches!(steps.last(), Some(Step::Key(_))),
+        }
     }
 
     /// Whether hiding or reverting a change of this attribute could weaken security.
@@ -315,6 +336,13 @@ impl Diagnoser<'_> {
             && (parent.is_empty() || written.has_block(parent))
             && !written.has_attribute(&path.0)
     }
+}
+
+/// Whether the configuration may make a nested attribute unknown. A constant cannot, nor can a static block that
+/// omits the attribute. Dynamic blocks are absent from a plan's configuration.
+fn may_set_unknown(written: &WrittenResource, path: &[Step]) -> bool {
+    let is_omitted = written.has_block(&path[..path.len() - 1]) && !written.has_attribute(path);
+    !is_omitted && !written.is_constant(path)
 }
 
 /// The path of an element's list. Any other path is returned as it is.

@@ -108,6 +108,17 @@ impl TextPlan {
         self.report(Code::PlanFragment, message, span);
     }
 
+    /// Adds to the last report of missing changes that lines without a heading were read as an update.
+    pub fn note_assumed_update(&mut self) {
+        const NOTE: &str = "The update without a heading may be a replacement.";
+        let last = self.problems.iter_mut().rfind(|problem| problem.code == Code::PlanFragment);
+        if let Some(problem) = last
+            && !problem.notes.iter().any(|note| note == NOTE)
+        {
+            problem.notes.insert(0, NOTE.to_owned());
+        }
+    }
+
     /// Reports a value that was skipped because it exceeds [`MAX_DEPTH`].
     pub fn report_too_deep(&mut self, span: Option<Span>) {
         let Some(span) = span else { return };

@@ -291,11 +291,11 @@ test("nothing says to apply a plan that replaces something", () => {
   expect(resources.map(({ fixes }) => fixes.some(({ kind }) => kind === "accept"))).toEqual([false, false]);
 });
 
-test("beside a provider upgrade, an edited input is a probable cause, whatever the facts of another version say", () => {
+test("beside a provider upgrade, an input that cannot force replacement is not left as the only cause", () => {
   const lines = [providers("default_5_20_0", "default_5_40_0"), '~ delaySeconds: "1" => "2"'];
   const [queue] = review(block("replace", QUEUE, "jobs", ...lines), { facts }).resources;
-  expect(queue?.because.map(({ path }) => path)).toEqual(["provider", "delaySeconds"]);
-  expect(queue?.fixes[0]?.kind).toBe("keep");
+  expect(queue?.because).toEqual([]);
+  expect(queue?.rows.map(({ path }) => path)).toEqual(["delaySeconds", "provider"]);
 });
 
 test("a header without a colon, as early versions print it, keeps its operation", () => {

@@ -5,15 +5,18 @@ import { guard } from "lit/directives/guard.js";
 import { keyed } from "lit/directives/keyed.js";
 import { repeat } from "lit/directives/repeat.js";
 import { groupBy } from "#package/text/collections.js";
+import { capitalize } from "#package/text/strings.js";
 import { isCaveat, TABLES_TITLE } from "#package/view/captions.js";
+import { diagnosticMessage } from "#package/view/diagnostics.js";
 import { CARD_KINDS } from "#package/view/document/types.js";
 import { planAlert } from "#package/view/plan/summary/summary.js";
-import type { PlanAlert, PlanSummary } from "#package/view/types.js";
+import { rich } from "#package/view/rich-text.js";
+import type { PlanAlert, PlanSummary, RiskView } from "#package/view/types.js";
 import type { DocumentOverview } from "../report/document-types.js";
-import type { PlanResult, Result } from "../report/types.js";
+import type { PlanResult, Problem, Result } from "../report/types.js";
 import { button, region } from "../ui/fields.js";
 import type { View } from "../ui/text.js";
-import { breakableText, omitted, paragraph, richText, showIf } from "../ui/text.js";
+import { breakableText, message, omitted, paragraph, richText, showIf } from "../ui/text.js";
 import { cardView } from "./card.js";
 import { contentsView } from "./contents.js";
 import type { PlanController } from "./controller.js";
@@ -24,7 +27,12 @@ import { atRiskView, otherRisksView } from "./risks.js";
 /** In a longer document, the browser lays out only the cards and rows near the viewport. */
 const MAX_EAGER_ROWS = 150;
 
-export const headline = (summary: PlanSummary): string => `${summary.subject}: ${summary.headline}`;
+export const headline = (summary: PlanSummary): string =>
+  summary.quiet?.action ?? `${summary.subject}: ${summary.headline}`;
+
+/** In the answer to a pasted fragment, the note that says that it is incomplete. It belongs to the headline. */
+export const headlineNote = ({ plan, problems }: Result): Problem | undefined =>
+  plan?.summary.quiet && problems.find(({ code }) => code === "plan-fragment");
 
 export function planView(plan: PlanController, result: Result & { plan: PlanResult }, warnings: View): View {
   const overview = result.plan;
@@ -32,7 +40,7 @@ export function planView(plan: PlanController, result: Result & { plan: PlanResu
   const isLong = Math.max(entries.size, overview.filterCounts.changes ?? 0) > MAX_EAGER_ROWS;
   const hasFilters = entries.size > 1 || plan.isFiltered;
 
-  return html`${region("Summary", "plan-summary", summaryView(plan, overview, result.sincePrevious), "verdict")}
+  return html`${region("Summary", "plan-summary", summaryView(plan, result), "verdict")}
     ${warnings}
     ${showIf(hasFilters, filterBar(plan, overview))}
     <div id="list" class="plan" part="list" role="group" aria-label="Resources" aria-busy=${next !== null} data-region tabindex="-1"
@@ -42,20 +50,21 @@ export function planView(plan: PlanController, result: Result & { plan: PlanResu
     </div>`;
 }
 
-function summaryView(
-  plan: PlanController,
-  overview: DocumentOverview,
-  previous: Result["sincePrevious"],
-): View {
-  const { summary, risk, causes, isIncomplete, riskList } = overview;
-  const hasRisk = risk.headline.length > 0;
+function summaryView(plan: PlanController, result: Result & { plan: PlanResult }): View {
+  const { summary, risk, causes, isIncomplete, riskList } = result.plan;
+  const previous = result.sincePrevious;
+  const note = headlineNote(result);
+  const isAction = Boolean(summary.quiet?.action);
+  const hasRisk = risk.headline.length > 0 && !isAction;
   const title = hasRisk ? breakableText(risk.headline) : headline(summary);
 
   const totals = html`<p class="overview">
     ${showIf(hasRisk, html`<span class="totals">${headline(summary)}.</span>`)}
     ${causes && html`<span class="causes">${causes}.</span>`} ${richText(riskList.assurance)}
   </p>`;
-  return html`<h2 data-risk=${risk.worst}>${showIf(isIncomplete, "Incomplete input · ")}${title}</h2>
+  return html`<h2 data-risk=${risk.worst}>${showIf(isIncomplete && !isAction, "Incomplete input · ")}${title}</h2>
+    ${note && html`<p class="note" data-severity=${note.severity} data-code=${note.code}>${message(capitalize(diagnosticMessage(note)))}</p>`}
+    ${showIf(isAction, riskAlertView(risk))}
     ${atRiskView(plan, riskList)}
     ${summary.alerts.filter(isCaveat).map(alertView)}
     ${summary.unread && alertView(planAlert("prediction", "note", summary.unread))}
@@ -63,6 +72,14 @@ function summaryView(
     ${otherRisksView(plan, riskList)}
     ${tablesLink(plan)}
     ${previous && !plan.hidesPrevious ? previousPlanView(plan, previous) : null}`;
+}
+
+/** Below a headline that only names the action, states the risk that would otherwise be the headline. */
+function riskAlertView({ worst, headline }: RiskView): View {
+  if (worst === "none" || worst === "destruction") return null;
+
+  const level = worst === "data-loss" || worst === "not-copied" ? "danger" : "warning";
+  return alertView(planAlert(worst, level, rich`${headline}.`));
 }
 
 /** `cdk diff` has no values for a new resource, so only its tables show the access that one gets. */

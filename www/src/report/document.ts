@@ -41,11 +41,11 @@ export class PlanDocument {
   readonly #unread: Iterator<DocumentItem>;
   readonly #items: DocumentItem[] = [];
 
-  constructor(plan: PlainPlan, maxAutomaticRows = MAX_AUTOMATIC_ROWS) {
-    this.#stacks = stacksOf(plan, { surface: "page" }).sort(
+  constructor(plan: PlainPlan, maxAutomaticRows = MAX_AUTOMATIC_ROWS, { isStored = false } = {}) {
+    this.#stacks = stacksOf(plan, { surface: "page", isStored }).sort(
       (a, b) => stackRank(a.heading) - stackRank(b.heading),
     );
-    this.#heading = planHeading(plan, this.#stacks, {});
+    this.#heading = planHeading(plan, this.#stacks, { isStored });
     this.#risks = riskList(plan, this.#heading);
     this.#cards = this.#stacks.map((stack, index) => new StackCards(stack, index, this.#risks.risksOfRow));
 

@@ -7,12 +7,11 @@ import type { Fix } from "../../../model/fix.js";
 import { isAssumedLoss, isLost } from "../../../model/impact.js";
 import type { Resource } from "../../../model/report.js";
 import { isValuelessReplacement, rowsOf } from "../../../model/rows.js";
+import type { ViewOptions } from "../../types.js";
 import type { ChangeGroup } from "../outline/outline.js";
 import { dataRisk } from "../resource/impact.js";
 
-export interface FixOptions {
-  /** Whether the input is so small that its user is asking why, and wants a reading of every symptom. */
-  isQuestion?: boolean;
+export interface FixOptions extends Pick<ViewOptions, "isQuestion"> {
   /** Whether the report has a note on how to get the values of its replacements. */
   hasFormatNote?: boolean;
 }

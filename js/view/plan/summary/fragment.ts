@@ -9,8 +9,9 @@ import { capitalize } from "../../../text/strings.js";
 import { WITH_KEY_LISTS, WITHOUT_VALUES } from "../../../tools/index.js";
 import { isPredicted } from "../../../tools/predictions.js";
 import { namesUnreadParts } from "../../template/unread.js";
-import type { ViewOptions } from "../../types.js";
+import type { QuietForm, ViewOptions } from "../../types.js";
 import { hasOnlyKeys } from "../change/key-lines.js";
+import { incompletenessNote, quietForm } from "./quiet-form.js";
 
 const isFragmentError = ({ code }: Diagnostic): boolean => code === "plan-fragment";
 
@@ -27,6 +28,29 @@ export function isShownAsFragment(report: PlainPlan, { gated }: ViewOptions): bo
     report.stacks.every(({ complete, inTruncatedLog }) => !complete && !inTruncatedLog) &&
     [report.resources, report.drift, report.outputs].some(({ length }) => length > 0)
   );
+}
+
+/** A report that others read, or that was asked to be verbose, keeps everything. */
+function isQuiet(report: PlainPlan, options: ViewOptions): boolean {
+  const { verbose, isReview, isStored } = options;
+  return !verbose && !isReview && !isStored && isShownAsFragment(report, options);
+}
+
+export const quietFormOf = (report: PlainPlan, options: ViewOptions): QuietForm | undefined =>
+  isQuiet(report, options) ? quietForm(report) : undefined;
+
+/** The diagnostics with the errors about a fragment as notes, or in the quiet form as one note. */
+function withFragmentNotes(report: PlainPlan, options: ViewOptions): Diagnostic[] {
+  if (!isShownAsFragment(report, options)) return report.diagnostics;
+
+  const all = report.diagnostics.map(
+    (each): Diagnostic => (isFragmentError(each) ? { ...each, severity: "note" } : each),
+  );
+  const [first, ...others] = all.filter(isFragmentError);
+  if (first === undefined || !isQuiet(report, options)) return all;
+
+  const note = incompletenessNote([first, ...others], report);
+  return all.filter((each) => !others.includes(each)).map((each) => (each === first ? note : each));
 }
 
 /** The notes about the form of the input, most important first. Only the verbose report has more than one. */
@@ -48,12 +72,9 @@ function repeatsDeclarations({ code, notes }: Diagnostic, { format, declarations
 
 /** Returns the diagnostics to display. Those of the report keep their severity. */
 export function shownDiagnostics(report: PlainPlan, options: ViewOptions = {}): Diagnostic[] {
-  const isFragment = isShownAsFragment(report, options);
   const isRepeated = (each: Diagnostic) =>
     repeatsDeclarations(each, report) || (!options.verbose && namesUnreadParts(each));
-  const all = report.diagnostics
-    .filter((each) => !isRepeated(each))
-    .map((each): Diagnostic => (isFragment && isFragmentError(each) ? { ...each, severity: "note" } : each));
+  const all = withFragmentNotes(report, options).filter((each) => !isRepeated(each));
   if (options.verbose) return all;
 
   const nextStep = hasNoteAsNextStep(report) ? all.find(isFormatNote) : undefined;

@@ -24,8 +24,9 @@ import { actionLabel, actionTerms, nameList } from "../resource/labels.js";
 import { linkedName } from "../resource/links.js";
 import { securityFacts, weakeningText } from "../resource/security-notices.js";
 import { detachedPolicies } from "./attachments.js";
-import { isShownAsFragment } from "./fragment.js";
+import { isShownAsFragment, quietFormOf } from "./fragment.js";
 import { protectionFacts } from "./protections.js";
+import { withoutUntyped } from "./quiet-form.js";
 import { RISK_KINDS, type RiskKind, type Risks, risksOf } from "./risks.js";
 import { actionTotals, arePast, headlineOf, headlineTotals, otherChanges } from "./totals.js";
 
@@ -52,6 +53,7 @@ export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanS
   const unread = unreadText(report);
   const caveat = unread.length === 0 && PREDICTION_CAVEAT[report.format];
   const isFragment = isShownAsFragment(report, options);
+  const quiet = quietFormOf(report, options);
   const totals = headlineTotals(report.resources);
   const others = otherChanges({ ...report, drift: listedDrift(report, report.stacks[0]?.tool) });
   const risks = risksOf(changes);
@@ -70,9 +72,10 @@ export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanS
       ),
       ...(caveat ? [planAlert("prediction", "note", [caveat])] : []),
     ],
-    remarks: riskRemarks(risks, options),
+    remarks: riskRemarks(quiet ? withoutUntyped(risks) : risks, options),
     ...(unread.length > 0 && { unread }),
     isFragment,
+    ...(quiet && { quiet }),
   };
 }
 

@@ -280,6 +280,9 @@ impl<'t> DiffReader<'_, 't> {
             let span = lines[start].span();
             self.resource(DiffHeader::MISSING, &lines[start..], span);
             self.damaged(span);
+            if !lines.iter().any(|line| line.text.ends_with(" replacement)")) {
+                self.plan.note_assumed_update();
+            }
         }
     }
 

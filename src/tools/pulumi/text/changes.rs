@@ -38,6 +38,7 @@ pub fn push_changes(plan: &mut TextPlan, run: &TextRun, groups: &[StepGroup], st
         is_preview: run.is_preview(),
         parent_types,
         protected: &run.protected,
+        open_block: open_block(run),
         addresses: IndexMap::new(),
         first_damage: None,
         steps: Vec::new(),
@@ -62,6 +63,12 @@ fn are_lone_deletions_left_over(run: &TextRun, groups: &[StepGroup]) -> bool {
     replacements.all(|stated| stated.order == Some(ReplaceOrder::CreateFirst))
 }
 
+/// The last block, if nothing follows it. A block has no closing line, so more properties may be missing.
+fn open_block<'r, 't>(run: &'r TextRun<'t>) -> Option<&'r TextStep<'t>> {
+    let has_end = run.totals.is_some() || !run.outputs.is_empty();
+    run.blocks.last().filter(|block| !has_end && block.outputs.is_empty())
+}
+
 struct RunConverter<'p> {
     plan: &'p mut TextPlan,
     stack: usize,
@@ -72,6 +79,7 @@ struct RunConverter<'p> {
     parent_types: BTreeSet<&'p str>,
     /// The resources at which the run stopped, because they are protected.
     protected: &'p NamedResources,
+    open_block: Option<&'p TextStep<'p>>,
     /// How often each address without a URN was used.
     addresses: IndexMap<String, usize>,
     first_damage: Option<Span>,
@@ -195,9 +203,12 @@ impl RunConverter<'_> {
         let mut applied = Vec::new();
         let has_preview = group.0.iter().any(|step| !step.is_applied);
         for step in &group.0 {
-            let (properties, damage) = properties::parse(self.plan, &step.body);
+            let (properties, damage) =
+                properties::parse(self.plan, &step.body, !step.op.is_empty() || step.urn.is_some());
             self.first_damage = self.first_damage.or(damage);
             change.printed.is_redacted |= damage.is_some();
+            let may_lack_end = self.open_block.is_some_and(|block| std::ptr::eq(block, *step));
+            change.printed.is_cut |= damage.is_some() || step.op.is_empty() || may_lack_end;
 
             if step.role() == StepRole::Old {
                 old_inputs.extend(properties);
@@ -236,7 +247,7 @@ impl RunConverter<'_> {
 
     /// A refresh prints the changes that it finds as outputs.
     fn push_drift(&mut self, step: &TextStep, resource: &ResourceChange) {
-        let (outputs, _) = properties::parse(self.plan, &step.outputs);
+        let (outputs, _) = properties::parse(self.plan, &step.outputs, true);
         if self.is_refresh(step) && has_changes(&outputs) {
             let mut drift = ResourceChange {
                 section: Section::Drift,
@@ -250,7 +261,7 @@ impl RunConverter<'_> {
     }
 
     fn push_outputs<'t>(&mut self, lines: &[&'t LogLine<'t>]) {
-        let (outputs, _) = properties::parse(self.plan, lines);
+        let (outputs, _) = properties::parse(self.plan, lines, true);
         for entries in members(&outputs).filter(|entries| !entries[0].marker.is_empty()) {
             let mut change = ResourceChange::new(
                 &PROFILE,
@@ -391,7 +402,7 @@ fn add_marked_keys<'t>(properties: &[PrintedProperty<'t>], keys: &mut BTreeSet<&
     }
 }
 
-/// A provider upgrade is printed like a provider replacement, and rarely forces one. Beside another change, it is only a probable cause.
+/// A provider upgrade is printed like a provider replacement, and rarely forces one. Beside another change, it only gets a row.
 fn add_provider_cause(change: &mut ResourceChange, has_other_change: bool) {
     let Some(provider) = change.pulumi.provider_change.as_deref() else { return };
     if change.stated_action() != Some(Action::Replace) {

@@ -13,6 +13,7 @@ mod properties;
 mod run;
 mod summary;
 mod unknown_settings;
+mod unnamed;
 mod update;
 mod values;
 

@@ -1,6 +1,8 @@
 //! Parses the body of a `--diff` block into a tree. Brackets define the structure, and indentation recovers from missing ones.
 
 use super::line::MarkedLine;
+use super::unnamed::{self, has_unnamed};
+use crate::model::UNNAMED;
 use crate::tools::common::literal::{go_string, is_redacted};
 use crate::tools::common::log::LogLine;
 use crate::tools::common::text_plan::{MAX_DEPTH, SENSITIVE, TextPlan, UNKNOWN};
@@ -8,6 +10,12 @@ use json_diff::diagnostic::Span;
 use json_diff::json::is_number;
 
 const FORCES_REPLACEMENT: &str = " # forces replacement";
+
+/// Columns up to this one are log noise or lost indentation.
+const MAX_UNINDENTED: usize = 2;
+
+/// The number of columns by which Pulumi indents each level of a value.
+const INDENT_WIDTH: usize = 4;
 
 pub struct PrintedProperty<'t> {
     pub marker: &'static str,
@@ -17,6 +25,7 @@ pub struct PrintedProperty<'t> {
     /// The value after `=>`.
     pub new_value: Option<PropertyValue<'t>>,
     pub forces_replacement: bool,
+    pub column: usize,
 }
 
 pub enum PropertyValue<'t> {
@@ -31,14 +40,29 @@ pub enum PropertyValue<'t> {
         children: Vec<PrintedProperty<'t>>,
     },
     Undisplayed,
+    /// A list or an object whose children were all cut off.
+    Omitted,
 }
 
 type ValuePair<'t> = (PropertyValue<'t>, Option<PropertyValue<'t>>);
 
-/// Returns the properties and the position of the first damage.
-pub fn parse<'t>(plan: &mut TextPlan, lines: &[&'t LogLine<'t>]) -> (Vec<PrintedProperty<'t>>, Option<Span>) {
-    let mut parser = PropertyParser { lines, current: None, depth: 0, first_damage: None, too_deep: None };
-    let properties = parser.children(None, false);
+/// Returns the properties and the position of the first damage. Without a heading, paths are relative to the
+/// first line.
+pub fn parse<'t>(
+    plan: &mut TextPlan,
+    lines: &[&'t LogLine<'t>],
+    has_heading: bool,
+) -> (Vec<PrintedProperty<'t>>, Option<Span>) {
+    let mut parser = PropertyParser {
+        lines,
+        has_heading,
+        current: None,
+        depth: 0,
+        damages: 0,
+        first_damage: None,
+        too_deep: None,
+    };
+    let properties = unnamed::in_object(parser.children(None, false));
     plan.report_too_deep(parser.too_deep);
     (properties, parser.first_damage)
 }
@@ -67,10 +91,18 @@ fn is_closing(content: &str) -> bool {
     matches!(content.trim_end_matches(FORCES_REPLACEMENT), "}" | "]")
 }
 
+/// Whether a line such as `...` stands for lines that were removed.
+fn is_gap(line: MarkedLine) -> bool {
+    line.content.starts_with(['.', '…']) && !line.content.contains(':') && is_redacted(line.content)
+}
+
 struct PropertyParser<'l, 't> {
     lines: &'l [&'t LogLine<'t>],
+    has_heading: bool,
     current: Option<&'t LogLine<'t>>,
     depth: usize,
+    /// How often damage was found.
+    damages: usize,
     first_damage: Option<Span>,
     too_deep: Option<Span>,
 }
@@ -92,37 +124,44 @@ impl<'t> PropertyParser<'_, 't> {
     }
 
     fn mark_damage(&mut self) {
+        self.damages += 1;
         self.first_damage = self.first_damage.or(self.current.map(LogLine::span));
     }
 
     /// Parses the members or items of a value, up to its closing bracket. `parent_column` is `None` at the
     /// top level, which has no brackets.
     fn children(&mut self, parent_column: Option<usize>, is_list: bool) -> Vec<PrintedProperty<'t>> {
-        // Columns up to 2 are log noise or lost indentation.
         let is_inside = |line: MarkedLine| {
             let is_aligned_item =
                 is_list && line.content.starts_with('[') && Some(line.column) == parent_column;
             is_closing(line.content)
-                || line.column <= 2
+                || line.column <= MAX_UNINDENTED
                 || Some(line.column) > parent_column
                 || is_aligned_item
+                || line.content.starts_with('#')
+                || is_gap(line)
         };
 
+        let opener = self.current;
         let mut children = Vec::new();
-        while let Some((line, marked)) = self.next_if(|line| is_inside(line) || line.content.starts_with('#'))
-        {
-            if is_closing(marked.content) && parent_column.is_some() {
-                line.claim();
-                return children;
-            }
-            if let Some(property) = self.property(marked) {
+        // The number of children before the last gap.
+        let mut gap = None;
+        while let Some((line, marked)) = self.next_if(is_inside) {
+            if is_closing(marked.content) {
+                let is_unopened = parent_column.is_none() || (gap.is_some() && closes_child(marked, opener));
+                if !is_unopened {
+                    line.claim();
+                    return children;
+                }
+                self.close_unopened(marked, gap, &mut children);
+            } else if let Some(property) = self.property(marked) {
                 line.claim();
                 children.push(property);
             } else if !marked.marker.is_empty()
-                || is_closing(marked.content)
                 || is_redacted(marked.content.split(' ').next().unwrap_or_default())
             {
                 self.mark_damage();
+                gap = Some(children.len());
             }
         }
 
@@ -131,6 +170,34 @@ impl<'t> PropertyParser<'_, 't> {
             self.mark_damage();
         }
         children
+    }
+
+    /// Gives an unnamed parent to the properties inside a bracket whose opening line is missing. If the
+    /// indentation is lost, those are the ones after the `gap`.
+    fn close_unopened(
+        &mut self,
+        closer: MarkedLine,
+        gap: Option<usize>,
+        siblings: &mut Vec<PrintedProperty<'t>>,
+    ) {
+        self.mark_damage();
+
+        let is_inside = |(index, sibling): &(usize, &PrintedProperty)| {
+            let is_deeper = if closer.column > MAX_UNINDENTED {
+                sibling.column > closer.column
+            } else {
+                gap.is_some_and(|gap| *index >= gap)
+            };
+            is_deeper && sibling.key != UNNAMED
+        };
+        let Some((start, _)) = siblings.iter().enumerate().rev().take_while(is_inside).last() else { return };
+
+        let is_whole_fragment = start == 0 && self.depth == 0 && !self.has_heading;
+        if !is_whole_fragment {
+            let parent = unnamed::parent_of(siblings.split_off(start));
+            let forces_replacement = closer.content.ends_with(FORCES_REPLACEMENT);
+            siblings.push(PrintedProperty { forces_replacement, ..parent });
+        }
     }
 
     fn property(&mut self, line: MarkedLine<'t>) -> Option<PrintedProperty<'t>> {
@@ -150,7 +217,14 @@ impl<'t> PropertyParser<'_, 't> {
         // For a container, the annotation follows the closing bracket.
         let forces_replacement = content.len() < line.content.len()
             || self.current.is_some_and(|last| last.text.ends_with(FORCES_REPLACEMENT));
-        Some(PrintedProperty { marker: line.marker, key, value, new_value, forces_replacement })
+        Some(PrintedProperty {
+            marker: line.marker,
+            key,
+            value,
+            new_value,
+            forces_replacement,
+            column: line.column,
+        })
     }
 
     fn values(&mut self, text: &'t str, line: MarkedLine) -> Option<ValuePair<'t>> {
@@ -188,17 +262,10 @@ impl<'t> PropertyParser<'_, 't> {
         }
 
         let (word, rest) = text.split_at(text.find(' ').unwrap_or(text.len()));
-        let container =
-            |children| PropertyValue::Container { is_list: word.starts_with('['), encoding, children };
         let value = match word {
             "{" | "[" if is_comment(rest) && self.depth >= MAX_DEPTH => self.skip_nested(),
-            "{" | "[" if is_comment(rest) => {
-                self.depth += 1;
-                let children = self.children(Some(column), word == "[");
-                self.depth -= 1;
-                container(children)
-            }
-            "{}" | "[]" => container(Vec::new()),
+            "{" | "[" if is_comment(rest) => self.container(column, word == "[", encoding),
+            "{}" | "[]" => PropertyValue::Container { is_list: word == "[]", encoding, children: Vec::new() },
             "<null>" | "null" => PropertyValue::Json("null"),
             "[secret]" => PropertyValue::Json(SENSITIVE),
             "[unknown]" | "undefined" => PropertyValue::Json(UNKNOWN),
@@ -207,6 +274,33 @@ impl<'t> PropertyParser<'_, 't> {
             _ => return None,
         };
         Some((value, rest))
+    }
+
+    /// Parses the lines of a list or an object whose opening line is at `column`.
+    fn container(&mut self, column: usize, is_list: bool, encoding: Option<&'t str>) -> PropertyValue<'t> {
+        let opener = self.current;
+        let damages_before = self.damages;
+        self.depth += 1;
+        let children = self.children(Some(column), is_list);
+        self.depth -= 1;
+
+        if self.damages == damages_before {
+            return PropertyValue::Container { is_list, encoding, children };
+        }
+
+        // The children of an edited value keep their own rows.
+        let is_one_row = opener.is_some_and(|line| matches!(MarkedLine::new(&line.text).marker, "+" | "-"));
+        let is_cut = |child: &PrintedProperty| {
+            matches!(child.value, PropertyValue::Omitted) && !child.forces_replacement
+        };
+        if children.iter().all(|child| is_one_row && is_cut(child)) {
+            return PropertyValue::Omitted;
+        }
+
+        // A list has no place for a child whose index is unknown.
+        let is_list = is_list && !has_unnamed(&children);
+        let children = if is_list { children } else { unnamed::in_object(children) };
+        PropertyValue::Container { is_list, encoding, children }
     }
 
     /// Skips the rest of a container without recursion.
@@ -284,6 +378,20 @@ impl<'t> PropertyParser<'_, 't> {
         self.next_if(|next| is_closing(next.content) && next.content.starts_with('}'));
         files
     }
+}
+
+/// Whether a closing bracket is too deep for the value that `opener` starts. That of a list's element may be
+/// one level deeper than its index.
+fn closes_child(closer: MarkedLine, opener: Option<&LogLine>) -> bool {
+    let Some(opener) = opener.map(|line| MarkedLine::new(&line.text)) else { return false };
+
+    let may_end_element = opener.content.starts_with('[') && closer.content.starts_with(closer_of(opener));
+    let own_column = opener.column + if may_end_element { INDENT_WIDTH } else { 0 };
+    closer.column >= own_column + INDENT_WIDTH
+}
+
+fn closer_of(opener: MarkedLine) -> char {
+    if opener.content.ends_with('[') { ']' } else { '}' }
 }
 
 fn is_asset(text: &str) -> bool {

@@ -4,7 +4,7 @@ use super::lists::{JsonSides, PrintedList};
 use super::properties::{PrintedProperty, PropertyValue};
 use crate::model::ResourceChange;
 use crate::schema::{Action, Event};
-use crate::tools::common::hidden_members::{add_hidden_members, without_marker};
+use crate::tools::common::hidden_members::{add_hidden_members, hidden_value, without_marker};
 use crate::tools::common::literal::{go_string, is_redacted};
 use crate::tools::common::text_plan::{SENSITIVE, UNKNOWN};
 use json_diff::json::quoted;
@@ -219,6 +219,12 @@ impl SideBuilder<'_> {
             // In a diff, an unmarked value is unchanged. An undisplayed one would not compare as equal.
             PropertyValue::Json(SENSITIVE | UNKNOWN) if marker.is_empty() && !self.lists_unmarked_value() => {
                 return [None, None];
+            }
+            PropertyValue::Omitted => {
+                let path = self.path();
+                self.change.printed.inexact_paths.push(path.clone());
+                self.change.printed.redacted_paths.push(path);
+                [hidden_value(), hidden_value()]
             }
             PropertyValue::Json(json) => [*json; 2].map(str::to_owned),
             PropertyValue::String(text) | PropertyValue::Excerpt(text) => {

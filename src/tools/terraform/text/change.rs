@@ -87,6 +87,7 @@ pub fn resource(
             valueless_changes: facts.valueless_changes,
             redacted_paths: facts.redacted_paths,
             set_paths: facts.set_paths,
+            unknown_map_entries: facts.unknown_map_entries,
             gaps: Gaps { omitted, ..facts.gaps },
             inexact_paths: facts.inexact_paths,
             is_redacted: facts.is_redacted || body.damage.is_some(),

@@ -214,7 +214,11 @@ fn collection<'t>(rows: &mut [FlatRow<'t>], depth: usize) -> DiffEntry<'t> {
         nest(rows, depth)
     } else {
         rows.iter_mut()
-            .map(|(key, entry)| DiffEntry { key: Some((*key).into()), ..std::mem::take(entry) })
+            .map(|(key, entry)| DiffEntry {
+                key: Some((*key).into()),
+                is_map_entry: true,
+                ..std::mem::take(entry)
+            })
             .collect()
     };
 

@@ -95,6 +95,8 @@ pub struct PlanRun {
     /// Whether a heading or a change was read, rather than only a summary.
     pub has_content: bool,
     pub has_outputs: bool,
+    /// Whether lines with neither a heading nor `# forces replacement` were read as an update.
+    pub has_assumed_update: bool,
     /// The last line that belongs to the run.
     pub span: Span,
     has_failed: bool,
@@ -348,6 +350,9 @@ impl<'p> RunTracker<'p> {
             let problem =
                 Problem::new(Code::PlanFragment, format!("incomplete plan{subject}: {reason}"), span);
             self.plan.problems.push(problem.with_note("Changes may be missing."));
+            if run.has_assumed_update {
+                self.plan.note_assumed_update();
+            }
         }
 
         self.has_named_plan |= run.name.is_some();

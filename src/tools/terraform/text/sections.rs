@@ -267,7 +267,7 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
         self.runs.run.mark_damaged("a resource has no `resource` line", span);
     }
 
-    fn body(&mut self, opening: Option<ResourceLine>) -> ResourceBody<'t> {
+    fn body(&mut self, header: &ResourceHeader, opening: Option<ResourceLine>) -> ResourceBody<'t> {
         let is_flat = || {
             self.section()
                 .find(|line| line.contains('=') || is_diff_line(line))
@@ -277,7 +277,8 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
             Some(opening) if opening.is_empty => ResourceBody::default(),
             Some(_) => body::parse(self.lines, BodyKind::Resource),
             None if is_flat() => flat::parse(self.lines),
-            None => body::parse(self.lines, BodyKind::Fragment),
+            None if header.address.is_empty() => body::parse(self.lines, BodyKind::Fragment),
+            None => body::parse(self.lines, BodyKind::HeadedFragment),
         };
         self.lines = &self.lines[body.length..];
         body
@@ -286,7 +287,7 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
     /// Reads the body of a resource, and adds its change. `header` is the `# … will be created` line, and
     /// `opening` the `+ resource "type" "name" {` line. Either may be missing: the header is then empty.
     fn resource(&mut self, header: ResourceHeader, opening: Option<ResourceLine>, span: Span) {
-        let mut body = self.body(opening);
+        let mut body = self.body(&header, opening);
         self.runs.plan.report_too_deep(body.too_deep);
 
         let symbol = opening.and_then(|opening| opening.action);
@@ -324,7 +325,13 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
             change.section = Section::Drift;
         }
 
+        let is_planned_update =
+            change.section == Section::Planned && change.stated_action() == Some(Action::Update);
+        let may_be_replaced = header.action.is_none() && is_planned_update;
+        change.printed.is_cut = damage.is_some();
+
         self.runs.add(change, span);
+        self.runs.run.has_assumed_update |= may_be_replaced;
         if let Some((reason, span)) = damage {
             self.runs.run.mark_damaged(reason, span);
         }

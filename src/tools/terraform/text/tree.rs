@@ -40,7 +40,11 @@ impl DiffMark {
 pub struct DiffEntry<'t> {
     pub mark: DiffMark,
     pub key: Option<Cow<'t, str>>,
+    /// The column after the indentation and the symbol.
+    pub column: usize,
     pub is_block: bool,
+    /// Whether the key is that of a map, as in `"Name" = "web"`.
+    pub is_map_entry: bool,
     /// `# (2 unchanged blocks hidden)`
     pub hides_blocks: bool,
     pub value: DiffValue<'t>,
@@ -61,6 +65,11 @@ impl DiffEntry<'_> {
 
     pub fn is_hidden(&self) -> bool {
         matches!(self.value, DiffValue::Hidden(_))
+    }
+
+    /// Whether it stands for lines that were removed, such as `...`, or that cannot be read.
+    pub fn is_gap(&self) -> bool {
+        matches!(self.value, DiffValue::Hidden(0))
     }
 
     fn children(&self) -> &[Self] {

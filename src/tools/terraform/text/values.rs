@@ -33,6 +33,7 @@ pub struct DiffFacts {
     pub inexact_paths: Vec<Path>,
     pub redacted_paths: Vec<Path>,
     pub set_paths: Vec<Path>,
+    pub unknown_map_entries: Vec<Path>,
     pub gaps: Gaps,
     pub sensitive_paths: Vec<Path>,
     /// Top-level attributes that are or contain unknown values.
@@ -225,6 +226,10 @@ impl SideWriter {
             [false, mask[NEW]],
             if trail.json_depth == 0 { UNKNOWN } else { "\"(known after apply)\"" },
         );
+        if entry.is_map_entry {
+            trail.add_to(&mut self.facts.unknown_map_entries);
+        }
+
         let Some(name) = trail.ancestors().last().and_then(|top| top.key) else { return };
         self.facts.unknown.insert(name.to_owned());
         if trail.is_sealed || trail.ancestors().count() > 1 {
