@@ -295,7 +295,7 @@ test("beside a provider upgrade, an input that cannot force replacement is not l
   const lines = [providers("default_5_20_0", "default_5_40_0"), '~ delaySeconds: "1" => "2"'];
   const [queue] = review(block("replace", QUEUE, "jobs", ...lines), { facts }).resources;
   expect(queue?.because).toEqual([]);
-  expect(queue?.rows.map(({ path }) => path)).toEqual(["delaySeconds", "provider"]);
+  expect(queue?.rows?.map(({ path }) => path)).toEqual(["delaySeconds", "provider"]);
 });
 
 test("a header without a colon, as early versions print it, keeps its operation", () => {

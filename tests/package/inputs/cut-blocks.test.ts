@@ -6,7 +6,7 @@ import { planText } from "../../support/plan-text.js";
 import { runCliWith } from "../../support/run-cli.js";
 
 const resourceOf = (text: string) => review(text).resources[0];
-const paths = (text: string) => resourceOf(text)?.rows.map(({ path }) => path.replace('["(unnamed)"]', "?"));
+const paths = (text: string) => resourceOf(text)?.rows?.map(({ path }) => path.replace('["(unnamed)"]', "?"));
 const kinds = (text: string) => resourceOf(text)?.fixes.map(({ kind }) => kind);
 
 const update = (...body: string[]) => planText("update", body);

@@ -36,7 +36,7 @@ function pulumiBlocks(preview: string): Block[] {
   return [...preview.matchAll(pattern)].flatMap(([text]) => {
     const whole = resources.find(({ address }) => text.includes(`[urn=${address}]`));
     const lines = text.trimEnd().split("\n");
-    const start = lines.findLastIndex((line) => /^ +\[(id|urn|provider)/.test(line)) + 1;
+    const start = lines.filter((line) => /^ +\[(id|urn|provider)/.test(line)).length + 1;
     return whole ? { lines, start, whole } : [];
   });
 }
@@ -106,8 +106,9 @@ const firstKey = (path: string) => path.split(/[.[]/)[0];
 /** The claims about a part that its whole block does not support. */
 function falseClaims(part: Resource, whole: Resource, fragment: string, output: string): string[] {
   const isHeaded = part.address === whole.address;
-  const named = part.rows.filter(({ path }) => !path.includes("(unnamed)"));
-  const keys = whole.rows.map(({ path }) => firstKey(path));
+  const [rows, wholeRows] = [part.rows ?? [], whole.rows ?? []];
+  const named = rows.filter(({ path }) => !path.includes("(unnamed)"));
+  const keys = wholeRows.map(({ path }) => firstKey(path));
   const isInvented = ({ path }: { path: string }) =>
     /^\["\[\d/.test(path) || (isHeaded && !keys.includes(firstKey(path)));
   const isEmptied = (text = "") => ["[]", "{}"].includes(text) && !fragment.includes(text);
@@ -121,7 +122,7 @@ function falseClaims(part: Resource, whole: Resource, fragment: string, output: 
     "provider bug": output.includes("provider bug") && !output.includes("nothing else changes"),
     key: named.some(isInvented),
     "advice on an unnamed row": part.fixes.some(({ text }) => text.includes("(unnamed)")),
-    "empty value": part.rows.some(
+    "empty value": rows.some(
       (row) => row.cause === "empty" && [row.old, row.new].some((side) => isEmptied(side?.text ?? "")),
     ),
   };

@@ -79,7 +79,7 @@ function riskAlertView({ worst, headline }: RiskView): View {
   if (worst === "none" || worst === "destruction") return null;
 
   const level = worst === "data-loss" || worst === "not-copied" ? "danger" : "warning";
-  return alertView(planAlert(worst, level, rich`${headline}.`));
+  return alertView(planAlert(worst === "export-in-use" ? "failed" : worst, level, rich`${headline}.`));
 }
 
 /** `cdk diff` has no values for a new resource, so only its tables show the access that one gets. */
