@@ -87,7 +87,8 @@ impl ListAlignment {
     pub fn moved(&self) -> Vec<(u32, u32)> {
         let pairs: Vec<(u32, u32)> =
             (0..).zip(&self.new_of_old).filter_map(|(old, new)| Some((old, (*new)?))).collect();
-        // The longest increasing subsequence stays. Track the smallest tail per length, and each predecessor.
+        // Elements in the longest increasing subsequence of new indexes stay, and the rest move. `lasts` has
+        // the smallest last element for each length, and `before` each element's predecessor.
         let (mut lasts, mut before) = (Vec::<usize>::new(), vec![None; pairs.len()]);
         for (index, pair) in pairs.iter().enumerate() {
             let length = lasts.partition_point(|last| pairs[*last].1 < pair.1);
@@ -168,11 +169,12 @@ impl ListPair<'_> {
             [Side::Old, Side::New].map(|side| self.differing(side).map(|(index, _)| index));
         let (first_old, first_new) = (olds.next()?, news.next()?);
         if first_old == first_new && olds.next().is_none() && news.next().is_none() {
-            // Nothing can have moved.
+            // Only one element differs, at the same index on both sides, so nothing can have moved.
             return None;
         }
 
-        // If few differ, they usually show that nothing moved, so the rest can be skipped.
+        // If few elements differ, try keys on those alone first. That usually shows that nothing moved,
+        // without reading the whole list.
         let few_differ = FEW * self.differing(Side::Old).count() < self.old.nodes.len();
         if few_differ && are_in_place(&self.key_candidates(Among::Differing)) {
             return None;
@@ -190,7 +192,8 @@ impl ListPair<'_> {
         };
 
         let has_moved = (0..).zip(&alignment.new_of_old).any(|(old, new)| new.is_some_and(|new| new != old));
-        // Elements matched by key may still differ.
+        // A match by text must leave fewer differences than a match by position. A match by key always counts
+        // as better, as its pairs may still differ and the counts are not comparable.
         let unmatched = alignment.added().max(alignment.removed());
         let is_better = unmatched < differing || !alignment.keys.is_empty();
         (has_moved && is_better).then_some(alignment)
@@ -249,7 +252,8 @@ impl ListPair<'_> {
         let is_plain =
             || old_document.marks_within(old_node).is_empty() && !self.differences.rules().have_equality();
         if is_same_text && is_plain() {
-            // Without normalizers, identical JSON is equal. Most elements only shift.
+            // Without normalizers or special values, identical JSON is equal. This skips the canonical text
+            // for the common case of an element that only shifted.
             return true;
         }
         let text = self.text(Side::Old, old);
@@ -271,7 +275,8 @@ impl ListPair<'_> {
         let ((others, ..), keyed) = found.into_iter().next()?;
         let all = self.differing(Side::Old).count().max(self.differing(Side::New).count());
         if !keyed.is_usual() && usize::MAX - others == all {
-            // A pure reordering needs no key, especially one that may be just a setting.
+            // If an unconventional key only pairs equal elements, the list was just reordered. Discard the
+            // key, which may be a mere setting, and let the caller match by text.
             return None;
         }
         Some(self.aligned(keyed.pairing, keys))
@@ -293,7 +298,8 @@ impl ListPair<'_> {
 
         let mut found: Vec<_> =
             names.iter().filter_map(|name| self.key_pairing(vec![name.clone()], among)).collect();
-        // A key that is unique only among differing elements may fail overall, so try pairs too.
+        // Stop at single keys only if they were checked on all elements. One that is unique among the
+        // differing elements may repeat in the whole list, so try pairs of members too in that case.
         if among == Among::All && !found.is_empty() {
             return found;
         }

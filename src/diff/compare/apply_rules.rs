@@ -50,7 +50,7 @@ impl Differences {
             }
             Ok(NormalPair::Values(old, new)) => {
                 if let Some(classification) = self.compare_whole(site, &old, &new) {
-                    // Most trials end here.
+                    // Most retries are decided on the whole values, and need no nested comparison.
                     return RetriedSite { classification, nested: None };
                 }
                 let mut nested = self.trial(site);
@@ -116,7 +116,8 @@ impl Differences {
     /// Applies rules to a site. `plain` is its class without normalizers.
     fn classify(&mut self, site: DiffSite, plain: Classification) {
         let state = self.rule_state(site.path);
-        // Nested rules matter once a secret is unwrapped.
+        // The walk does not enter special values such as secrets. If a nested rule or a scope could apply
+        // inside one, use `apply_words`, which unwraps it.
         let has_words_inside = state.leads_on() || state.resolved.scope.is_some();
         let leads_into_special = has_words_inside && !self.is_plain(site);
         let has_words = !state.resolved.equalities().is_empty() || leads_into_special;
@@ -137,7 +138,8 @@ impl Differences {
         let terms = rule.as_ref().map_or(&[][..], |rule| &rule.equalities);
         let is_element = !matches!(self.paths.part(site.path), PathPart::Key(_) | PathPart::Inside { .. });
         if site.kind != ChangeKind::Update && is_element {
-            // An absent element is not a missing value.
+            // Do not normalize an added or removed list element: keywords for a missing value, such as
+            // `default`, must not make it equal to no element.
             return self.push_compared(site);
         }
 
@@ -150,7 +152,7 @@ impl Differences {
         match normalize::apply(terms, old, new) {
             Ok(NormalPair::Same) => self.push(site, Classification::Same(SettledBy::Rule)),
             Ok(NormalPair::Values(old, new)) if is_old_secret || is_new_secret => {
-                // A secret is one difference, whatever differs inside it.
+                // Compare the content of a secret in a dry run, and record only one difference for all of it.
                 let classification = self.dry_run(|inside| inside.compare_values(site, old, new, terms));
                 self.push(site, classification);
             }
@@ -186,7 +188,7 @@ impl Differences {
                 };
 
                 let pair = self.inner_pair(site, old, new, None);
-                // The path has no values: at least one side is not written as a list.
+                // At least one side is not written as a list, so the path of the lists gets no values.
                 let base = self.add_inner_path(site, true, pair, NodePair::default());
                 let before = self.all.len();
                 self.compare_lists(base, terms, &olds, &news);
@@ -350,7 +352,8 @@ impl MatchedContainers {
     }
 
     fn outermost(&self, differences: &Differences, path: PathId) -> Option<PathId> {
-        // The base is a site only if it is not a pair of containers.
+        // `base` has no entry in `outermost`, so check it directly. It is a site itself only if its values
+        // are not a pair of containers.
         if path == self.base {
             matched_container(differences, path)
         } else {

@@ -73,7 +73,8 @@ impl CanonicalWriter<'_> {
             }
             NormalValue::Scalar(value) => scalar(&value, out),
             NormalValue::Container(inner, node) if !Rc::ptr_eq(&inner, document) => {
-                // Null is a value in embedded documents.
+                // A normalizer decoded this document from a string. Write it as plain JSON, in which a null
+                // member is kept, whereas the Pulumi dialect would drop it.
                 let embedded = CanonicalWriter { dialect: Dialect::Json, ..*self };
                 embedded.one_or_container(&inner, node, state, wraps_in_list, out)?;
             }
@@ -168,7 +169,8 @@ impl CanonicalWriter<'_> {
         let ignores_case = has_equality(state.resolved.equalities(), EqualityWord::KeysCaseInsensitive);
         let mut keys = document.keys(map);
 
-        // The last duplicate key wins. Keys that differ only in case both count.
+        // Of duplicate keys, keep only the last. Do this before folding case, so that `Name` and
+        // `name` are both kept.
         let mut is_last = vec![false; keys.len()];
         json::equal_groups(&keys, &[], &mut |group, _| {
             if let Some(last) = group.last() {

@@ -64,7 +64,8 @@ impl Differences {
                     self.compare_exchanged(&lists, (old, olds[old as usize]), (new, news[new as usize]));
                 }
                 Unpaired::Both(..) => {
-                    // A key is unknown, so they may be the same element.
+                    // One of the two has an unknown key, so they may be the same element.
+                    // Compare them as one.
                     let path = lists.add_path(self, index, values);
                     self.compare_below(path);
                 }
@@ -94,7 +95,7 @@ impl Differences {
         let path = lists.add_path(self, new, NodePair::both(old_node, new_node));
         self.compare_below(path);
         if !self.has_effect_since(before) && !self.differ_by_one_sided_rule(lists, path, new) {
-            // The rules ignore everything that distinguishes them.
+            // The rules ignore everything that distinguishes the two, so report no removal and addition.
             return;
         }
 
@@ -148,7 +149,7 @@ impl<'n> KeyedLists<'n> {
         let list = paths.positional(pairs, base);
         let has_undisplayed_key = names.iter().any(|name| differences.option_paths.hide_member(&list, name));
 
-        // The list as written has the rule, and `base` is its normalized value.
+        // `base` is the path of the normalized list. The rule is on its parent, the list as written.
         let rule = differences.rule_state(paths.parent(base)).resolved.equality.as_ref();
 
         KeyedLists {

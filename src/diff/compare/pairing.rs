@@ -84,7 +84,8 @@ impl Pairing {
             return false;
         }
         if let ([_], [_]) = (olds.as_slice(), news.as_slice()) {
-            // They are paired either way. Testing them first would double the time at each level of nested sets.
+            // The only remaining old and new elements are compared with each other anyway, so skip the test.
+            // It would double the time at each level of nested sets.
             return true;
         }
 
@@ -93,7 +94,7 @@ impl Pairing {
             .map(|old| news.iter().copied().filter(|new| is_related(*old, *new)).collect())
             .collect();
 
-        // Prefer to leave an element at its index.
+        // First pair related elements that have the same index, so that they do not appear to move.
         for (old, news) in olds.iter().zip(&related).filter(|(old, news)| news.binary_search(old).is_ok()) {
             debug_assert!(news.is_sorted());
             self.pair(*old, *old);

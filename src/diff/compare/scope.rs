@@ -27,7 +27,8 @@ pub fn exclusion(
     state: &RuleState,
 ) -> Option<Exclusion> {
     let (rule, is_direct) = state.resolved.scope.as_ref()?;
-    // A list that both sides set is compared whole.
+    // A list that both sides set is compared whole, so an inherited `computed`, `write-only` or
+    // `backend-default` excludes nothing inside its elements.
     let applies = || *is_direct || !is_in_list(pairs, paths, site, rule);
 
     let mut exclusion = None;

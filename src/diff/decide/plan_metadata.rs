@@ -187,25 +187,27 @@ const MINIMUM_RULES: [MinimumRule; 9] = [
         holds: |facts, _| facts.has_own_reason(),
         certainty: Certainty::Definite,
     },
-    // A path that forces replacement looks unchanged, so the tool compares data that the plan omits.
+    // A path that forces replacement looks unchanged. The tool may compare data that the plan omits, so a
+    // replacement stays possible.
     MinimumRule {
         stated: Action::Replace,
         holds: |_, mismatch| !mismatch.unseen_replace_paths.is_empty(),
         certainty: Certainty::Possible,
     },
-    // An unreadable reason could be anything.
+    // The plan gives a reason that is not recognized. It could be anything, so a replacement stays possible.
     MinimumRule {
         stated: Action::Replace,
         holds: |facts, _| facts.has_unknown_reason,
         certainty: Certainty::Possible,
     },
-    // An upstream resource is replaced.
+    // No property forces replacement, but the resource is replaced with an upstream one, as by `replaceWith`.
     MinimumRule {
         stated: Action::Replace,
         holds: |facts, _| facts.replace_paths.is_empty() && facts.upstream == Some(Upstream::Replaced),
         certainty: Certainty::Definite,
     },
-    // The upstream resource may be replaced, or is unknown.
+    // No property forces replacement, and no upstream resource is known to be kept, so a
+    // replacement stays possible.
     MinimumRule {
         stated: Action::Replace,
         holds: |facts, _| facts.replace_paths.is_empty() && facts.upstream != Some(Upstream::Kept),
@@ -216,19 +218,20 @@ const MINIMUM_RULES: [MinimumRule; 9] = [
         holds: |facts, _| facts.has_unknown_reason,
         certainty: Certainty::Possible,
     },
-    // A change in sensitivity is written to state.
+    // A value becomes or stops being sensitive. That is written to state, so the update is definite.
     MinimumRule {
         stated: Action::Update,
         holds: |facts, _| facts.changes_secrecy,
         certainty: Certainty::Definite,
     },
-    // There is no visible difference, and no other resource explains the update.
+    // An update is planned without a visible difference. It stays possible, unless the plan expects an
+    // upstream replacement that turns out not to happen.
     MinimumRule {
         stated: Action::Update,
         holds: |facts, mismatch| !mismatch.differs && facts.upstream != Some(Upstream::Kept),
         certainty: Certainty::Possible,
     },
-    // A path that the plan marks as changed looks unchanged.
+    // A path that the plan marks as changed looks unchanged, so an update stays possible.
     MinimumRule {
         stated: Action::Update,
         holds: |_, mismatch| !mismatch.unseen_changed_paths.is_empty(),

@@ -29,7 +29,8 @@ pub fn plan_mismatch(
 
     let edited = LazyCell::new(|| EditedElements::new(plan_metadata, differences, &found));
     let unseen_changed_paths = changed_paths.as_ref().map_or_else(Vec::new, |changed_paths| {
-        // A property on neither side is computed, and changes as a consequence.
+        // Skip a changed path whose property neither document has: it is computed, and changes only as a
+        // consequence of another change.
         let inputs = LazyCell::new(|| top_level_names(documents));
         unseen(changed_paths, differences, sites())
             .filter(|path| !replace_paths.end_at(path) && inputs.contains(&path.first_name()))
@@ -68,7 +69,8 @@ impl EditedElements {
             return edited;
         }
 
-        // A secret on both sides is no evidence of an edit.
+        // Skip masked differences: a value that is secret on both sides does not show that
+        // its element was edited.
         for (_, site) in
             found.iter().filter(|(decision, _)| decision.classification != Classification::Masked)
         {
@@ -113,7 +115,8 @@ fn unseen<'p>(
     let meeting = |path| named.meeting(&paths.positional(pairs, path));
     let mut is_seen = vec![false; named.list().len()];
     let mut unseen_count = is_seen.len();
-    // A property's differences are adjacent. Track it, and how many overlapping paths are still unseen.
+    // The differences of one top-level property are adjacent. Count the unseen paths that overlap the current
+    // property, and skip its remaining differences when none is left.
     let mut property = None;
     let mut unseen_in_property = 0;
 

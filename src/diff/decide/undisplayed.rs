@@ -29,7 +29,7 @@ pub fn merge_undisplayed(
 
         let site = DiffSite { path, kind: ChangeKind::Update };
         let whole = Difference { site, classification: difference.classification, replaced_by: None };
-        // The differences inside one value are adjacent.
+        // The differences inside one value are adjacent, so only the last entry can be the one to merge into.
         let last = differences.all.last_mut().filter(|last| last.site.path == path);
         let Some((last, merged)) = last.zip(decisions.last_mut()) else {
             differences.all.push(whole);

@@ -28,7 +28,8 @@ fn is_function(name: &str) -> bool {
 /// Rejects prose such as `first (draft)`: quotes and brackets must balance, and every name must be a function
 /// or a property.
 fn is_well_formed(body: &str) -> bool {
-    // Each string literal becomes a digit. An escaped quote, `''`, makes two adjacent literals.
+    // Replace each string literal with `0`, so that its content is not checked as code. An escaped quote,
+    // `''`, makes two adjacent literals, which become `00`.
     let outside: Vec<&str> = body.split('\'').step_by(2).collect();
     let code = outside.join("0");
 

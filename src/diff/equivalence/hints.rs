@@ -54,7 +54,8 @@ pub fn respelled_number([old, new]: &[NormalValue; 2]) -> Option<&'static str> {
         Some(texts)
     };
 
-    // A number that only one side has is a type mismatch or an edit.
+    // Require equally many numbers on both sides. An extra one is a type mismatch or an edit, not
+    // a change of notation.
     let (old, new) = (numbers(old)?, numbers(new)?);
     (old.len() == new.len() && old != new)
         .then_some("Number notation differs. Equivalent only if nothing compares it as text.")

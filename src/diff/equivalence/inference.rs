@@ -248,7 +248,7 @@ pub fn are_equal_as(normalizer: EqualityWord, old: &NormalValue, new: &NormalVal
 pub fn is_lossless_number(text: &[u8], number: &[u8]) -> bool {
     let has_trailing_zero = text.contains(&b'.') && text.ends_with(b"0");
     let has_exponent = text.iter().any(|byte| matches!(byte, b'e' | b'E'));
-    // Python and Pulumi write the integer 6 as 6.0.
+    // Also accept "6" for the number 6.0, which is how Python and Pulumi write the integer 6.
     !has_trailing_zero && !has_exponent && (text == number || number.strip_suffix(b".0") == Some(text))
 }
 
@@ -327,7 +327,8 @@ pub fn is_timestamp(text: &str) -> bool {
 
 fn is_azure_id(text: &str) -> bool {
     let text = text.to_ascii_lowercase();
-    // The names of databases and containers are case-sensitive.
+    // Callers ignore the case of an Azure ID, so reject one that names a database, container or the like:
+    // those names are case-sensitive.
     if ["databases/", "keyspaces/", "/containers/", "/tables/"].iter().any(|part| text.contains(part)) {
         return false;
     }
@@ -353,7 +354,8 @@ fn is_google_link(text: &str) -> bool {
 /// number.
 pub fn is_ambiguous_yaml(old: &str, new: &str) -> bool {
     let words = ambiguous_words(old);
-    // With one word both quoted and bare, the quotes could have changed places.
+    // If a word such as `yes` occurs both quoted and bare, the quotes could have moved between its
+    // occurrences while the bare words stay the same. Treat that as ambiguous too.
     let distinct: BTreeSet<&str> = words.iter().map(|(_, word)| *word).collect();
     let is_mixed = old.split(['"', '\'']).any(|quoted| distinct.contains(quoted));
     is_mixed

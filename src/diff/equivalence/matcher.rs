@@ -374,7 +374,8 @@ fn element_key(document: &Document, element: NodeId, origin: ValueOrigin) -> (St
 
 fn are_identical(old: &NormalValue, new: &NormalValue, origin: ValueOrigin) -> bool {
     match (old, new) {
-        // The reader of a document may keep the text: EventBridge tells 300 from 300.0, and 1.10 can be a version.
+        // In an embedded document, compare numbers as written, because its consumer may do so: EventBridge
+        // tells 300 from 300.0, and 1.10 can be a version.
         (NormalValue::Scalar(Scalar::Number(old)), NormalValue::Scalar(Scalar::Number(new)))
             if origin == ValueOrigin::Embedded =>
         {

@@ -115,7 +115,8 @@ impl JoinedDifference {
 
     /// Whether the remote value equals the state under the rules, or is never returned.
     pub fn is_recorded(&self) -> bool {
-        // A service returns nothing, or a placeholder, for an input-only field.
+        // A service returns nothing, or a placeholder, for an input-only field. So with `ignore-remote`, a
+        // remote value that is missing, or is ignored as `input_only`, counts as equal to the state.
         let is_input_only = |term: &Term| {
             self.values.remote.is_none() || term.reason().is_some_and(|reason| reason.ends_with("input_only"))
         };
@@ -191,7 +192,7 @@ pub fn at_path(local: &Differences, drift: Option<&Differences>, path: Path) -> 
 
     let by_program = differences(local);
     let by_service = match drift {
-        // If remote matches state, the comparisons are identical.
+        // The caller passes `local` as `drift` if remote matches state. Reuse its differences then.
         Some(drift) if std::ptr::eq(drift, local) => &by_program,
         Some(drift) => &differences(drift),
         None => &Vec::new(),
@@ -265,7 +266,7 @@ impl ThreeDocuments<'_> {
     fn joined(&self, local: Option<&PathDifference>, drift: Option<&PathDifference>) -> JoinedDifference {
         let path = local.or(drift).map(|found| found.path.clone()).unwrap_or_default();
 
-        // Look up values that did not differ.
+        // If only one comparison differs here, look up the missing old or remote value in its document.
         let local_values = local.map(|found| found.values);
         let drift_values = drift.map(|found| found.values);
         let values = ThreeNodes {
@@ -277,7 +278,8 @@ impl ThreeDocuments<'_> {
             },
         };
 
-        // The other difference may have been found above or below this path.
+        // A comparison with no difference at this exact path may have one above or below it, so compare its
+        // values here directly.
         let is_drift = drift.is_some() || !self.is_new(&path, self.remote, values.remote, values.new);
         let is_local = local.is_some() || !self.is_new(&path, Some(self.old), values.old, values.new);
 
@@ -379,7 +381,7 @@ fn path_difference(differences: &Differences, difference: &Difference) -> Option
         Classification::Same(_) => return None,
         _ => None,
     };
-    // A keyed list that is only reordered does not differ.
+    // If a rule finds two lists the same, as when a keyed list is only reordered, report no difference.
     let is_update = site.kind == ChangeKind::Update;
     if words.is_some() && !is_inside && is_update && differences.are_containers(site.path) {
         return None;

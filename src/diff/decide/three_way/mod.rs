@@ -170,7 +170,7 @@ impl ThreeWay {
     ) -> ThreeWay {
         let policy = local.options.three_way_policy;
         let drift = if Rc::ptr_eq(&remote, &documents.old) {
-            // Remote matches state, so the comparisons are identical.
+            // Remote matches state, so reuse the comparison of Old with New as the drift comparison.
             Rc::clone(local)
         } else {
             let sides = against_new(&remote, documents);
@@ -316,7 +316,8 @@ impl ThreeWay {
         if documents.lifecycle().is_some() {
             return local;
         }
-        // Old and New agree on these, so the local comparison has counted them as unchanged.
+        // The local comparison counted fields that only drifted as unchanged, because Old and New agree on
+        // them. Subtract them from that count.
         let only_drifted = self.fields.iter().filter(|field| {
             let JoinedDifference { values, found: [local, _], .. } = &field.difference;
             local.is_none() && values.old.is_some() && values.new.is_some()

@@ -89,7 +89,8 @@ pub fn decide(
     let decision = match by_user {
         Some(Override { action, reason, .. }) => decision(PolicyStep::Override, *action, reason),
         None => match (by_policy(difference, policy), stated) {
-            // The tool knows more than the rules, so a cost rule never escalates its planned action.
+            // If a cost rule asks for a stronger action than the tool planned, keep the planned one: the tool
+            // knows more than the rules.
             (Some(PolicyDecision { step: PolicyStep::Cost, action, .. }), Some(stated))
                 if stated.action < action =>
             {

@@ -187,7 +187,7 @@ fn nested_json(steps: &[Step], value: Option<&str>) -> String {
                 in_keyed_element = false;
             }
             Step::Index(_) | Step::Match(_) if in_keyed_element => {
-                // A keyed element is not a list.
+                // An element that was selected by key is an object, so a list step cannot follow. End here.
                 closers.push('}');
                 return closed(text, &closers);
             }
@@ -202,7 +202,8 @@ fn nested_json(steps: &[Step], value: Option<&str>) -> String {
             Step::Match(members) => {
                 text.push('[');
                 closers.push(']');
-                // A whole element already includes its key fields.
+                // If the path continues into the element, write its key fields. If it ends here, `value` is
+                // the whole element and already has them.
                 if !is_last {
                     push_key_fields(&mut text, members);
                     in_keyed_element = true;
