@@ -20,7 +20,8 @@ pub fn with_tool_types([old, new]: [Document; 2], limits: Limits) -> [Document; 
 
     let manifests = documents.map(ManifestValues::new);
     let booleans = EqualBooleans::new(documents.map(Cursor::root));
-    // Equal text must not differ because one side lacks its `kind`.
+    // Use Kubernetes' types only if every side with an ambiguous scalar has a manifest. Otherwise the same
+    // text, such as `0644`, would differ just because one side lacks its `kind`.
     let are_read_alike =
         (0..2).all(|side| !manifests[side].spans.is_empty() || !syntax::is_ambiguous(documents[side]));
     let types = |scalar: Cursor| {
@@ -57,7 +58,7 @@ impl ManifestValues {
 
         let mut spans = Vec::new();
         while let Some((object, kind_in_list)) = pending.pop() {
-            // The items of a `SecretList` have no kind of their own.
+            // The items of a list such as `SecretList` may have no `kind`, so fall back to the list's.
             let kind = object.text_of("kind").unwrap_or(kind_in_list);
             for (key, value) in object.members() {
                 if key == "items"

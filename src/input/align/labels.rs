@@ -14,7 +14,7 @@ use std::ops::Range;
 /// The range of the object under `label`, if the document has nothing else.
 fn labeled_object(root: Cursor, label: &str) -> Option<Range<usize>> {
     let value = root.get(label)?;
-    // The members of a Pulumi secret are not attributes.
+    // Do not unwrap a special value such as a Pulumi secret: its members are not attributes.
     let is_plain_object = value.is_map() && !value.is_special();
     (root.entries().len() == 1 && is_plain_object).then(|| value.range())
 }

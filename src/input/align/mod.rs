@@ -102,13 +102,13 @@ impl AlignedPair {
             self.match_levels(applied.as_ref());
         }
 
-        // The wrapper may have held a manifest.
+        // If a wrapper was just removed, look for the type again: the object inside may be a manifest.
         if self.stated.is_none() && self.has_note(Code::WrapperSkipped) {
             self.stated = self.find_stated_type();
             applied = AppliedFacts::find(lookup, self.stated.as_ref(), given);
         }
 
-        // Give their keys one spelling.
+        // Rewrite keys that the two documents spell differently, so that they match.
         self.match_string_data();
         let Some(mut applied) = applied else {
             if given.is_none() {
@@ -224,7 +224,8 @@ impl AlignedPair {
 
 /// The pattern for the same values after those at `from` have moved to `to`. `None` if the move does not affect it.
 fn after_move(Path(pattern): &Path, Path(from): &Path, Path(to): &Path) -> Option<Path> {
-    // A pattern that ends above an unwrapped object covers all of it.
+    // A pattern that ends above `from` is affected only if the object there became the root. It then
+    // covers the whole document.
     let reaches_move = pattern.len() >= from.len() || to.is_empty();
     let overlaps = pattern.iter().zip(from).all(|(a, b)| a.covers(b) || b.covers(a));
     if !reaches_move || !overlaps {

@@ -57,7 +57,7 @@ impl NestedObject<'_> {
         let differs = |(name, value): (&String, &Cursor)| {
             best.shared.get(name).is_some_and(|other| !are_equal(*value, *other, MAX_VALUE_DEPTH))
         };
-        // An object inside the resource is one of its values.
+        // An object inside `best` is just one of the resource's values, so it never counts as a rival.
         self.side == best.side
             && !best.path.contains(&self.path)
             && 2 * self.shared.len() >= best.shared.len()
@@ -216,7 +216,7 @@ fn nested_objects<'d>(
         let members = parent.value.members().filter(|(key, _)| depth > 0 || !is_attribute(key));
         let elements = (0..).map(Step::Index).zip(parent.value.elements());
         for (step, value) in members.map(|(key, value)| (Step::Key(key), value)).chain(elements) {
-            // Taking an object out of a Pulumi secret would reveal it.
+            // Do not descend into a Pulumi secret: taking an object out of it would reveal that object.
             if depth < MAX_WRAPPER_DEPTH && value.is_container() && !parent.value.is_special() {
                 let mut shared = folded_members(value);
                 shared.retain(|name, _| other.contains_key(name));

@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 impl AlignedPair {
     pub(super) fn respell(&mut self, applied: &AppliedFacts) -> Option<()> {
-        // The API server accepts one spelling only.
+        // Do not rename keys in a Kubernetes manifest: the API server accepts only one spelling of each.
         if applied.facts.is_manifest {
             return None;
         }
@@ -98,7 +98,8 @@ impl Renames {
     /// Records a rename for each attribute of a block that the sides spell differently, and recurses. `sides`
     /// has all old and all new occurrences of a block.
     fn block(&mut self, block: &Attribute, steps: &[Step], sides: &[Vec<Cursor>; 2], is_nested: bool) {
-        // A partial table omits top-level attributes, which are never map data. A full one omits the plain leaves of blocks.
+        // Also rename keys that the table does not list, where they must be attributes and not map data: at
+        // the top level for a partial table, and inside blocks for a full one, which omits plain leaves.
         let accepts_unlisted_keys = if is_nested { !self.is_table_partial } else { self.is_table_partial };
         let mut attributes: BTreeMap<String, (Option<&Attribute>, [Occurrences; 2])> = BTreeMap::new();
         for side in [OLD, NEW] {

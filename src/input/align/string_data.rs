@@ -31,7 +31,7 @@ fn is_secret(root: Cursor) -> bool {
 /// The old `data` and `stringData` as JSON members, with each key in the field that `new` uses.
 /// Returns `None` if no key moves.
 fn regrouped_fields(old: Cursor, new: Cursor) -> Option<String> {
-    // `stringData` overrides `data`.
+    // Read `stringData` last: if both fields have a key, its value overrides that of `data`.
     let mut stored = BTreeMap::new();
     let mut new_fields = BTreeMap::new();
     for field in [DATA, STRING_DATA] {

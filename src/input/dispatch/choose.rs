@@ -92,7 +92,8 @@ pub fn choose<'d>(source: &Source, unwrapped: &[Unwrapped<'d>]) -> Option<Chosen
 
     for candidate in candidates {
         let Candidate { reader, document, is_root } = candidate;
-        // CI logs echo a command's output. Equal plans inside one document are separate plans.
+        // CI logs may echo a command's output, so skip a top-level plan that repeats an earlier one. Equal
+        // plans nested in one document are separate plans, and are kept.
         let may_be_echo = is_root && reader.unit == DocumentUnit::Plan { skip_echo: true };
         let has_same_text = |other: &Cursor| source.slice(other.span()) == source.slice(document.span());
         if !also_reads(chosen.reader, reader) {

@@ -14,7 +14,7 @@ pub fn reader(document: Cursor) -> Option<&'static PlanReader> {
 fn reader_among(document: Cursor, accepts: fn(DocumentUnit) -> bool) -> Option<&'static PlanReader> {
     let readers = TOOLS.iter().flat_map(|tool| tool.readers).filter(|reader| accepts(reader.unit));
 
-    // Lists can be nested too deeply for recursion.
+    // Use an explicit stack, because lists can be nested too deeply for recursion.
     let mut open = vec![document];
     while let Some(value) = open.pop() {
         if value.kind() == NodeKind::List {

@@ -53,7 +53,8 @@ pub fn read(bytes: Vec<u8>, options: ReadOptions) -> Result<Plan, ParseFailure> 
         read_restored(text, options)
     };
     match (&result, origin) {
-        // A provider's log prints values without quotes, so its spaces may be the difference.
+        // A provider's log prints values without quotes, so the spaces that `restore` changed may be the very
+        // difference. Read such a log again from the original text.
         (Ok(plan), Some(origin)) if plan.sides == ComparedSides::Printed => {
             return read_restored(origin.input().text().to_owned(), options);
         }
@@ -174,7 +175,8 @@ fn is_orphan(document: &Document, extracted: &ExtractedDocuments) -> bool {
 
 /// Refuses a plan with read errors and no resources, which would otherwise be reported as having no changes.
 fn refuse_if_unreadable(plan: Plan) -> Result<Plan, ParseFailure> {
-    // The empty plan of a failed run was read correctly.
+    // `PlanIncomplete` means that the run failed, not the reading, so it is no reason to
+    // refuse an empty plan.
     let is_read_error = |problem: &Problem| {
         problem.code.severity() == Severity::Error && problem.code != Code::PlanIncomplete
     };

@@ -32,7 +32,7 @@ const TEXT_MARKERS: [&str; 16] = [
 pub fn is_plain_json(input: &ExtractedDocuments) -> bool {
     let text = input.source.text();
     let is_valid = match input.documents.len() {
-        // A list of scalars is not extracted.
+        // Extraction skips a list of scalars, such as `[1, 2]`, so parse the input directly.
         0 => json::read_part(&input.source, input.searched, Limits::default(), NO_MARKS).is_ok(),
         1 => input.problems.is_empty() && input.skipped_problems.is_empty(),
         _ => false,

@@ -44,6 +44,6 @@ fn starts_as_json(input: &str) -> bool {
         return true;
     }
 
-    // A log line may start with a bracket too.
+    // A log line such as `[INFO] ...` starts with a bracket too, so accept a list only if it parses as JSON.
     input.starts_with('[') && input.ends_with(']') && json::read(input.into(), Limits::default()).is_ok()
 }

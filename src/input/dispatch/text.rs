@@ -174,7 +174,8 @@ fn scan(lines: &[&LogLine], known: &[ResourceChange], limits: Limits) -> Option<
 fn has_truncated_plan(extracted: &ExtractedDocuments) -> bool {
     let roots = extracted.documents.iter().map(Cursor::root);
     let mut damaged = roots.filter(|root| extracted.cuts.binary_search(&root.span().end).is_ok());
-    // `time` starts a log record, which may wrap a plan.
+    // Count a truncated document that has a plan's key, or `time`: the first key of a log record,
+    // which may wrap a plan.
     extracted.has_truncated_start || damaged.any(|root| first_keys().chain(["time"]).any(|key| root.has(key)))
 }
 

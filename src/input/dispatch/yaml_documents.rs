@@ -37,7 +37,7 @@ fn are_documents(inputs: Vec<Vec<u8>>, searches_streams: bool) -> bool {
         return false;
     }
 
-    // Parsing comes first, because it rules out nearly every plan within a few lines.
+    // Parse as YAML before searching for tool output: parsing rules out nearly every plan within a few lines.
     let (mut has_stream, mut are_manifests) = (false, true);
     for input in &inputs {
         let Ok(document) = syntax::read(input.text.as_str().into(), Limits::default()) else { return false };
@@ -83,7 +83,8 @@ fn has_tool_output(input: DecodedInput) -> bool {
 fn has_plan_text(text: &str) -> bool {
     let streams = streams_of(text);
     readers().any(|(_, reader)| match reader.format {
-        // No other reader accepts lines that ordinary files have.
+        // Only Terraform's text reader accepts lines that ordinary files also have, so use a
+        // stricter test for it.
         Format::TerraformText => has_own_notation(&streams),
         _ => (reader.detect)(&streams) != Confidence::None,
     })

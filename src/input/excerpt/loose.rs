@@ -67,7 +67,7 @@ fn repair(result: ReadResult, limits: Limits) -> Result<Repaired, ParseFailure> 
         Err(failure) => failure,
     };
 
-    // The source of such a failure is not the whole input.
+    // After these failures, `failure.source` is not the whole input, so do not try to repair it.
     if matches!(failure.problem.code, Code::Encoding | Code::TooLarge | Code::OutOfMemory) {
         return Err(failure);
     }
@@ -196,7 +196,7 @@ fn missing_commas(text: &str) -> Vec<TextEdit> {
     while let Some(character) = text[at..].chars().next() {
         let rest = &text[at..];
         if let Some(length) = tokens::ellipsis_length(rest) {
-            // Directly after a quote, the dots shorten that string.
+            // Add no comma directly after a quote: in `"abc"...`, the dots shorten that string.
             if !"{[,:".contains(previous) && !text[..at].ends_with(['"', '\'']) {
                 edits.push((at..at, ","));
             }
@@ -211,7 +211,7 @@ fn missing_commas(text: &str) -> Vec<TextEdit> {
         let string = matches!(character, '"' | '\'').then(|| tokens::string(rest));
         at += match string {
             Some(Some((_, length))) => length,
-            // The parser reports the broken string.
+            // Stop at a broken string, and leave it to the parser to report.
             Some(None) => break,
             None => tokens::comment_length(rest).unwrap_or(character.len_utf8()),
         };

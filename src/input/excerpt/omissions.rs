@@ -64,7 +64,8 @@ fn with_omitted(own: &Document, other: &Document, limits: Limits) -> Option<Docu
     add_insertions(Cursor::root(own), Cursor::root(other), MAX_DEPTH, &mut insertions);
     insertions.order_by_key(|(range, _)| range.start);
 
-    // The excerpt's note replaces the warnings on each `...`. The spans of the others would be off after the insertions.
+    // Drop the warning on each `...`, which the excerpt's note replaces, and duplicate keys, which the parser
+    // finds again. Keep the other problems without their spans, which the insertions would make wrong.
     let is_kept = |problem: &&Problem| !matches!(problem.code, Code::DuplicateKey | Code::ValueOmitted);
     let problems = own.problems().iter().filter(is_kept).map(|each| Problem { span: None, ..each.clone() });
 

@@ -41,7 +41,7 @@ impl ObjectKind {
             return Some(ObjectKind::Secret);
         }
 
-        // The items of a list can have any kind.
+        // A kind such as `List` may have Secrets among its items, so it does not rule a Secret out.
         let is_other = !kinds.is_empty() && !kinds.iter().any(|kind| kind.ends_with("List"));
         is_other.then_some(ObjectKind::Other)
     }
@@ -180,7 +180,7 @@ fn evidence_for(value: Cursor, place: SecretPlace, path: &Path) -> Option<Secret
     }
 
     let text = value.str()?;
-    // A name such as `LEVEL` is Base64 by chance.
+    // Skip the Base64 test for a list element's `name`: one such as `LEVEL` is Base64 by chance.
     let names_element = matches!(&path.0[..], [.., Step::Index(_), Step::Key(key)] if key == "name");
     let looks_secret = (!names_element && is_base64_of_text(&text)) || !generated_words(&text).is_empty();
     looks_secret.then_some(SecretEvidence::Suspect)

@@ -20,7 +20,7 @@ impl<'p> ActionIndex<'p> {
         let addresses = changes.iter().map(|change| change.address.as_str()).collect();
         let mut index = ActionIndex { addresses, has_drift, ..ActionIndex::default() };
 
-        // Pulumi prints the results of a refresh like planned changes.
+        // Pulumi prints the results of a refresh like planned changes, so index its drift too.
         let is_printed = |change: &&ResourceChange| match change.section {
             Section::Planned => true,
             Section::Drift => change.tool.prints_state_changes,
@@ -28,7 +28,7 @@ impl<'p> ActionIndex<'p> {
         };
         for change in changes.iter().filter(is_printed) {
             let Some(stated) = &change.stated else { continue };
-            // Pulumi prints the removal of a retained resource as a deletion.
+            // Pulumi prints the removal of a retained resource as a deletion, so index it as one.
             let is_retained = stated.action == Action::Forget && change.tool.prints_state_changes;
             let action = if is_retained { Action::Delete } else { stated.action };
             index.named.extend([(change.address.as_str(), action), (change.r#type.as_str(), action)]);

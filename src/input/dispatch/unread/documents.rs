@@ -36,7 +36,8 @@ impl UnreadScanner<'_> {
         let mut start = gap.start;
         for line in extracted.source.slice(gap).split_inclusive(['\n', '\r']) {
             let end = start + line.len() as u32;
-            // A change that was cut out of a change set can keep its key.
+            // A change that was cut out of a change set may keep its `"ResourceChange":` key. Do not report
+            // that key as unread if a handled document follows it directly.
             let is_key = cloudformation::change_set::ENTRY_KEYS.contains(&line.trim_ascii())
                 && self.handled.binary_search_by_key(&end, |span| span.start).is_ok();
             if !line.trim_ascii().is_empty() && !is_key {

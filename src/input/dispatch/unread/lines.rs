@@ -115,7 +115,8 @@ impl UnreadScanner<'_> {
         } else if REPLACEMENTS.iter().any(|marker| line.contains(marker)) {
             self.expect_count("1", "replace", kind, span);
         } else if self.index().has_drift {
-            // The remaining symbols also introduce drift.
+            // Drift is also printed with `-` and `~`. If the plan has drift, skip the two checks below: such
+            // a line is no evidence of an unread change.
         } else if line.contains("- resource \"") {
             self.expect_count("1", "delete", kind, span);
         } else if line.contains("~ resource \"") {
@@ -139,7 +140,8 @@ impl UnreadScanner<'_> {
         let has_command = line.contains("Previewing update") || line.contains("Previewing destroy");
         let is_progress = line.contains("@ Previewing ");
         if has_command && !is_progress {
-            // Next to Pulumi's own JSON, the banner alone is log noise.
+            // Expect a summary after the banner, unless the plan that was read is Pulumi's own JSON. Beside
+            // that, a banner alone is log noise.
             if self.changes.first().is_none_or(|change| change.tool.info != pulumi::profile::PROFILE.info) {
                 self.awaiting_summary.entry(kind).or_insert(span);
             }
@@ -147,7 +149,7 @@ impl UnreadScanner<'_> {
             self.awaiting_summary.remove(&kind);
         }
 
-        // The line breaks may be missing.
+        // If a log lost its line breaks, the totals follow `Resources:` on the same line. Check them too.
         if let Some((_, totals)) = line.split_once("Resources: ") {
             self.summary(&totals.replace("+-", ""), kind, span);
         }
@@ -167,7 +169,7 @@ impl UnreadScanner<'_> {
         match words[..] {
             [count, "to", verb] => self.expect_count(count, verb, kind, span),
             [name, verb] if is_type(name) => self.expect_change(name, action_named(verb), kind, span),
-            // The table abbreviates types.
+            // A table row abbreviates its type, so check only that some change has this action.
             [name, _, verb, ..] if is_type(name) => self.expect_count("1", verb, kind, span),
             _ => {}
         }
@@ -195,7 +197,7 @@ fn unquoted_marker(line: &str) -> Option<UnreadKind> {
 /// `# aws_db_instance.main (deposed object 1a2b) will be destroyed`
 fn resource_header(line: &str) -> Option<(&str, Action)> {
     let (_, header) = line.split_once("# ")?;
-    // An instance key may contain any of these phrases, so the last one counts.
+    // An instance key may itself contain a phrase such as "will be destroyed", so use the last match.
     let (end, action) =
         HEADERS.iter().filter_map(|(phrase, action)| Some((header.rfind(phrase)?, *action))).max()?;
     let subject = header[..end].trim_end_matches(" it").trim_end_matches(" is tainted, so");

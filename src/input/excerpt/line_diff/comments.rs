@@ -45,7 +45,7 @@ impl ChangedComments {
             changed.each_ref().map(|side| side.iter().filter(|each| each.doubt().is_none()).count());
         let ambiguous = changed.iter().flatten().filter_map(|each| Some((each.offset, each.doubt()?)));
         ChangedComments {
-            // An edited comment is on both sides.
+            // An edited comment is both removed and added, so take the maximum to count it once.
             count: removed.max(added),
             ambiguous_line: ambiguous.min(),
         }

@@ -73,7 +73,7 @@ pub fn unified_file<'t>(old: &'t str, new: &'t str) -> DiffFile<'t> {
 fn ansible_name<'t>(old: &'t str, new: &'t str) -> Option<&'t str> {
     let [file, copy] = [old.strip_prefix("before: "), new.strip_prefix("after: ")];
 
-    // The name decides what is redacted.
+    // The file's name decides what is redacted, so use the `after:` name if it looks more secret.
     let sensitivity = |name: &str| (NameKind::of(name), name.to_ascii_lowercase().contains("secret"));
     if copy.map(sensitivity) > file.map(sensitivity) { copy } else { file }
 }

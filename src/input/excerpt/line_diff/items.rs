@@ -66,7 +66,7 @@ impl Item {
 pub fn json_items(lines: &[HunkLine]) -> Option<Vec<Item>> {
     let mut items: Vec<Option<Item>> = lines.iter().filter(|line| !line.is_blank()).map(json_item).collect();
 
-    // A paste may end inside an unchanged line.
+    // A paste may be cut off in its last line. Drop that line if it is unchanged and does not parse.
     let ends_unchanged = lines.last().is_some_and(|line| !line.is_changed());
     items.pop_if(|item| item.is_none() && ends_unchanged);
     items.into_iter().collect()
@@ -139,7 +139,7 @@ pub fn yaml_items<'t>(
         parser.read_line(line)?;
     }
 
-    // Without any key, the file may not be YAML at all.
+    // With text but no key, the file may not be YAML, so its `#` lines may be content, not comments.
     if parser.items.is_empty() && parser.text_indent.is_some() {
         for comment in &mut parser.comments {
             comment.may_be_text = true;
@@ -174,7 +174,8 @@ impl<'h, 't> YamlItems<'h, 't> {
             return self.skip_text(line);
         }
 
-        // A list may have the indentation of its key, so a dash counts as one column deeper.
+        // A list may have the same indentation as its key, so count each dash as one column deeper, which
+        // makes it the key's child.
         let mut column = None;
         while text == "-" || text.starts_with("- ") {
             column = Some(line.text.len() - text.len());
@@ -201,7 +202,8 @@ impl<'h, 't> YamlItems<'h, 't> {
     }
 
     fn add_comment(&mut self, line: &HunkLine, text: &'t str, is_trailing: bool) {
-        // A dash in column one counts as one column deeper.
+        // An indented `#` may be inside a multi-line string, unless a top-level key or dash came before. The
+        // limit is 1, not 0, because a dash counts as one column deeper than it is.
         let may_be_text = line.indent() > 0 && self.least_indent > 1;
         self.comments.push(YamlComment { text, offset: line.offset_of(text), may_be_text, is_trailing });
     }
@@ -255,7 +257,8 @@ impl<'h, 't> YamlItems<'h, 't> {
             None => (CUT_VALUE.to_owned(), false),
         };
 
-        // Inside a block scalar or quotes, `#` is a part of the value.
+        // Record the deeper lines' comments only if the value has no `#`. If it has one, that `#` is inside a
+        // block scalar or quotes, and is not a comment.
         if !json.contains('#') {
             for deeper in more {
                 self.add_comment_line(deeper);

@@ -73,7 +73,8 @@ impl HunkLayout {
         let mut of_files = [NodeMembers::new(), NodeMembers::new()];
         for ParsedFile { file, key, hunks, .. } in read {
             let sides = layout.place(file, hunks.clone(), &[Step::Key(key.clone())]);
-            // The released paths of Argo CD's whole objects lead to their members.
+            // Keep an empty object for the absent side of an Argo CD object, so that an added or deleted one
+            // is reported member by member, at the same paths as in earlier releases.
             let absent_side = if file.header.source == DiffSource::ArgoCd { None } else { file.absent_side };
             for (members, side) in of_files.iter_mut().zip(existing(sides, absent_side)) {
                 if let Some(side) = side {
@@ -107,7 +108,8 @@ impl HunkLayout {
             let hidden = hidden_parent(self.hidden_parents.len());
             let mut sides = top_level_members(trees, &placed, &hidden);
 
-            // The file may have several manifests, so the facts for one hunk's kind must not reach another hunk.
+            // A file of unknown kind may have several manifests. Drop an unchanged `apiVersion`, so that the
+            // facts for one hunk's kind are not applied to the other hunks.
             if !is_single && file.kind().is_none() {
                 remove_unchanged_version(&mut sides);
             }

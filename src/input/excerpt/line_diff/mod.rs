@@ -63,7 +63,8 @@ pub fn outranks_plan_fragment(text: &str) -> bool {
     let is_evidence = |hunk: &Hunk| {
         HunkTrees::read(hunk, Annotations::Drop).is_ok_and(|trees| hunk.has_header || trees.is_json)
     };
-    // A diff of Terraform code is read as a fragment.
+    // A diff header is enough, unless a hunk has rows such as `name = value`. Those are left to the plan
+    // reader, even if they come from a diff of Terraform code.
     let is_other_diff = diff.has_header() && !diff.hunks.iter().any(Hunk::has_plan_row);
     is_other_diff || diff.hunks.iter().any(is_evidence)
 }

@@ -159,7 +159,7 @@ impl<'t> Splitter<'t> {
                 (sign_of(sign), if self.has_wide_signs { narrow(rest) } else { rest })
             }
             Some((sign @ ("<" | ">"), rest)) if self.has_angles => (sign_of(sign), narrow(rest)),
-            // decK prints the opening brace after the name of the resource.
+            // decK prints the opening brace after the resource's name. Start a hunk with the brace alone.
             _ if text.ends_with('{') => {
                 self.start_hunk(false);
                 (Sign::Context, &text[text.len() - 1..])
@@ -212,7 +212,8 @@ impl<'t> Splitter<'t> {
         let Some(file) = self.diff.files.last_mut() else { return };
         file.shows_secret |= self.hunk.heading().is_some_and(is_of_secret);
 
-        // kubectl compares a new or pruned object with an empty file.
+        // kubectl compares a new or pruned object with an empty file, so a `0,0` range marks the side on
+        // which the object does not exist.
         if file.kind().is_some() && header.starts_with("@@ -0,0 ") {
             file.absent_side = Some(Side::Old);
         } else if file.kind().is_some() && header.contains(" +0,0 @@") {

@@ -212,7 +212,8 @@ fn items_of(
     let ((old, old_comments), (new, new_comments)) = (old?, new?);
     let sides = [old, new];
 
-    // As YAML, the comma in `"size": 20,` would be part of a string.
+    // Refuse a hunk with JSON members that did not parse as JSON. Read as YAML, `"size": 20,` would have the
+    // string `20,` as its value.
     let json_lines: BTreeSet<usize> = hunk
         .lines
         .iter()
@@ -261,7 +262,8 @@ fn settle_last_key(sides: &mut [Vec<Item>; 2]) -> Result<(), Unread> {
             return Err("it ends on a changed key without its value");
         }
 
-        // The other side may show the first child.
+        // If the other side shows this key's first child, use it to tell whether the key
+        // opens a list or a map.
         let child = sides[other]
             .iter()
             .skip_while(|item| (item.offset, item.indent) != (last.offset, last.indent))
@@ -316,7 +318,8 @@ fn tree_of(items: Vec<Item>, levels: &[HunkLevel], is_json: bool) -> Result<Hunk
     for &(indent, container) in levels {
         let mut node = HunkNode::empty(container.unwrap_or(Container::Map), None);
         if let Some((inner_indent, child)) = inner {
-            // YAML can return from any depth in one step.
+            // YAML can close several levels at once, so the preceding block may be deep inside an element of
+            // this list. Unless it is aligned as the element's own members, put it below a hidden parent.
             let is_element =
                 is_json || (inner_indent == indent + MEMBER_OFFSET && matches!(child, HunkNode::Map(..)));
             match container {
@@ -382,7 +385,7 @@ fn json_roots(sides: [HunkNode; 2]) -> Result<HunkTrees, Unread> {
         return Err(NO_KEYS);
     }
 
-    // One side of an added or a deleted file is empty.
+    // An added or deleted file has no root on one side, so use an empty object there.
     let sides = [old, new].map(|root| root.unwrap_or_else(|| HunkNode::empty(Container::Map, None)));
     Ok(HunkTrees { sides, is_rooted: true, is_json: true, comments: ChangedComments::default() })
 }
