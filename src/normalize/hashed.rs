@@ -69,7 +69,7 @@ fn is_hash(text: &str) -> bool {
 
 /// Whether `text` is the SHA-1 or SHA-256 hash of `content`.
 pub fn is_any_hash_of(text: &str, content: &str) -> bool {
-    // The lengths in Base64, with and without padding, and in hexadecimal. Most strings need no hashing.
+    // Hash `content` only if `text` is as long as such a hash: in Base64 without or with padding, or in hex.
     match text.trim_ascii().len() {
         27 | 28 | 40 => is_sha1_of(text, content.as_bytes()),
         43 | 44 | 64 => is_sha256_of(text, content.as_bytes()),

@@ -10,7 +10,7 @@ use std::borrow::Cow;
 /// Canonicalizes an identifier. Values that do not match in full are unchanged.
 pub fn named<'d>(word: EqualityWord, term: &Term, value: Scalar<'d>) -> Scalar<'d> {
     let value = match value {
-        // A protocol may be given by its number.
+        // A protocol may be a number, such as 6 for TCP. Convert it to text for the lookup below.
         Scalar::Number(_) if word == EqualityWord::EnumAlias && term.has("ip-protocol") => {
             numbers::string(value)
         }
@@ -77,7 +77,7 @@ const DOCKER_HUB: &str = "docker.io";
 pub fn image_ref(text: &str) -> Option<String> {
     let (named, digest) = cut(text, '@');
     let (name, tag) = match named.rsplit_once(':') {
-        // Otherwise the colon precedes the registry's port.
+        // The last colon starts a tag, unless a slash follows: in `host:5000/app`, it starts a port.
         Some((name, tag)) if !tag.contains('/') => (name, Some(tag)),
         _ => (named, None),
     };
@@ -90,7 +90,7 @@ pub fn image_ref(text: &str) -> Option<String> {
         && path.split('/').all(is_repository_part)
         && tag.is_none_or(is_tag)
         && digest.is_none_or(is_digest);
-    // A bare hash is an image ID, not a name.
+    // Do not qualify 64 hexadecimal digits: they are an image ID, not a name.
     if !is_valid || is_hex(text, 64) {
         return None;
     }
@@ -297,7 +297,7 @@ impl<'t> Arn<'t> {
         let mut parts = text.strip_prefix("arn:")?.splitn(5, ':');
         let scope = [parts.next()?, parts.next()?, parts.next()?, parts.next()?];
         let resource = parts.next().filter(|resource| !resource.is_empty())?;
-        // A log group is equivalent to its `:*` stream wildcard.
+        // A log group's ARN is equivalent with and without the stream wildcard `:*`, so strip it.
         let resource = match scope[1] {
             "logs" => resource.strip_suffix(":*").unwrap_or(resource),
             _ => resource,
@@ -310,7 +310,7 @@ impl<'t> Arn<'t> {
 fn is_path_and_suffix(old: &str, new: &str) -> bool {
     let (long, short) = if old.len() < new.len() { (new, old) } else { (old, new) };
     let is_whole_segments = |rest: &str| rest.is_empty() || rest.ends_with('/');
-    // Slashes alone do not match.
+    // A suffix that is empty or has only slashes never matches.
     short.contains(|character| character != '/') && long.strip_suffix(short).is_some_and(is_whole_segments)
 }
 

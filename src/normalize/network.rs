@@ -155,7 +155,7 @@ fn has_blank(text: &str) -> bool {
 /// Lowercases a domain name and removes one trailing dot.
 pub fn dns_name(text: &str) -> Option<String> {
     let name = match text.strip_suffix('.') {
-        // An escaped dot is part of the label.
+        // Keep a final `\.`: an escaped dot is part of the last label.
         Some(name) if !name.ends_with('\\') => name,
         _ => text,
     };

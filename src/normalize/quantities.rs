@@ -12,7 +12,7 @@ const SPANS: [Unit; 8] = [
     ("s", 1, 0),
     ("ms", 1, -3),
     ("us", 1, -6),
-    // The micro sign and the Greek letter.
+    // Microseconds, written with the micro sign or with the Greek letter mu.
     ("\u{b5}s", 1, -6),
     ("\u{3bc}s", 1, -6),
     ("ns", 1, -9),
@@ -31,7 +31,7 @@ pub fn duration(text: &str, bare_unit: Option<&str>, with_days: bool) -> Option<
 /// Sums the parts of a duration.
 fn seconds(span: &str, with_days: bool) -> Option<Decimal> {
     let mut sum = Decimal::default();
-    // Only zero needs no unit.
+    // A bare `0` is the only duration that is valid without a unit.
     let mut rest = if span == "0" { "0s" } else { span };
     if rest.is_empty() {
         return None;
@@ -109,7 +109,7 @@ pub fn iso8601_duration(text: &str) -> Option<String> {
         }
     }
 
-    // A zero duration has no sign or distinct unit.
+    // Write every zero duration, such as `-P0D`, as `PT0S`.
     let sign = if unsigned.len() < text.len() && !form.is_empty() { "-P" } else { "P" };
     Some(sign.to_owned() + if form.is_empty() { "T0S" } else { &form })
 }

@@ -88,7 +88,7 @@ pub fn nfc(text: &str) -> String {
     if text.is_ascii() {
         return text.to_owned();
     }
-    // The JavaScript engine already has the Unicode tables.
+    // In WebAssembly, call the JavaScript engine, which already has the Unicode tables.
     #[cfg(target_family = "wasm")]
     return js_sys::JsString::from(text).normalize("NFC").into();
     #[cfg(not(target_family = "wasm"))]

@@ -60,7 +60,7 @@ pub fn ssh_key(text: &str, with_comment: bool) -> Option<String> {
     let mut body = String::new();
     let mut comment = "";
     for line in rest.lines().map(str::trim) {
-        // Line breaks are allowed only within the body.
+        // Only the key's body may span lines, so reject any line after the comment.
         if !comment.is_empty() {
             return None;
         }

@@ -12,7 +12,7 @@ use json_diff::pulumi_value::Scalar;
 /// As [`document`], or if aliases expand too much.
 pub fn yaml(value: Scalar) -> Result<NormalValue, Code> {
     let Some(text) = value.as_text() else { return Ok(NormalValue::Scalar(value)) };
-    // JSON is YAML, and the JSON parser supports deeper nesting and lone surrogates.
+    // Try JSON first: it is valid YAML, and its parser supports deeper nesting and lone surrogates.
     if let Some(document) = document(text.as_bytes().to_vec())? {
         return Ok(document);
     }
@@ -22,7 +22,7 @@ pub fn yaml(value: Scalar) -> Result<NormalValue, Code> {
 
 /// Returns `None` unless the text is one document with an exact JSON equivalent.
 fn as_json(text: &str) -> Result<Option<String>, Code> {
-    // The parser treats every version as 1.2.
+    // Leave text with a `%YAML` version directive unparsed: the parser would read any version as 1.2.
     if text.lines().any(|line| line.starts_with("%YAML")) {
         return Ok(None);
     }
