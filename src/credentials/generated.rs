@@ -43,7 +43,7 @@ pub fn generated_words(text: &str) -> Vec<Range<usize>> {
             // In `-pSECRET`, the option is not part of the word.
             words.push(at + if bytes[at..].starts_with(b"-p") { 2 } else { 0 }..at + length);
         }
-        // The letters of an escape are not part of the next word.
+        // Skip an escape such as `\n` or `\u003c` whole, so that its letters do not join the next word.
         at += length;
         at += match bytes[at..] {
             [b'\\', b'u', ..] => r"\u0000".len(),

@@ -97,7 +97,8 @@ impl CredentialSearch<'_> {
     }
 
     fn text(&mut self, text: &str, depth: u32) -> Option<String> {
-        // Otherwise the result depends on more than the text.
+        // Skip the cache of clean texts when searching for copies or inside an embedded document: the result
+        // then depends on more than the text.
         if self.copies.is_some() || depth > 0 {
             return self.searched(text, depth);
         }
@@ -138,7 +139,8 @@ impl CredentialSearch<'_> {
         copies: &[Range<usize>],
         depth: u32,
     ) -> Option<String> {
-        // A copy that spans several members cannot be found in any of them.
+        // Redact the whole string at the depth limit, or if a copy of a secret has a quote or comma. Such a
+        // copy may span several members, so a search of each member would miss it.
         if depth == MAX_DEPTH || copies.iter().any(|copy| text[copy.clone()].contains(['"', ','])) {
             return Some((self.replace)(text, NameKind::Related).to_owned());
         }

@@ -74,7 +74,8 @@ pub fn credentials(text: &str) -> Vec<FoundCredential> {
     let certain = scanner.tokens.into_iter().chain(private_keys(text)).chain(url_passwords(text));
     found.extend(certain.map(|range| (range, NameKind::Credential)));
 
-    // No list has every syntax, and a text with one credential often has more.
+    // The scanner does not know every syntax, so also hide words that look generated: in the whole text if it
+    // has a credential, and otherwise only on lines that name one.
     let suspects =
         if found.is_empty() { scanner.named_lines } else { std::iter::once(0..text.len()).collect() };
     for Range { start, end } in suspects {
@@ -187,7 +188,7 @@ impl<'t> TextScanner<'t> {
                 .take_while(|byte| byte.is_ascii_alphanumeric() || b"_.-".contains(byte))
                 .count();
             if length == 0 {
-                // A brace that ends its line opens an indented item instead, and one after `$` opens none.
+                // A `{` starts a new object for the rest of this line, unless it is part of `${` or `{{`.
                 if bytes[at] == b'{' && !text[..at].ends_with(['$', '{']) && !text[at + 1..].starts_with('{')
                 {
                     item = line.start + at;
@@ -271,7 +272,7 @@ impl<'t> TextScanner<'t> {
         WordPosition { line, column, item }: WordPosition,
     ) {
         let column = column - usize::from(self.text[line.start..line.start + column].ends_with(QUOTES));
-        // The value of an option can be on a later line.
+        // If an option's value is on a later line, extend `line` to the end of that line.
         let line = if value > line.end { line.start..line_end(self.text, value) } else { line.clone() };
         self.assignments.push(Assignment {
             name,
@@ -340,13 +341,14 @@ impl<'t> TextScanner<'t> {
         let is_closed = after.chars().next().is_none_or(|next| " \t\r\n,;)]}/>".contains(next))
             && !after.trim_start_matches([' ', '\t']).starts_with(['+', '.', '"', '\'']);
         if is_closed && end < assignment.line.end {
-            // A comment often has the previous value.
+            // A trailing `#` comment often has the previous value, so hide the rest of the line with it.
             let has_comment = after.trim_start_matches([' ', '\t']).starts_with('#');
             let range = if has_comment { start..assignment.line.end } else { inside..end };
             return is_credential(assignment, kind, &text[inside..end]).then_some(range);
         }
 
-        // A command can contain quotes of its own.
+        // The value does not end cleanly at its closing quote, so hide it with all that continues it. The
+        // exception is a quoted command or reference, which may contain quotes of its own.
         let is_command =
             rest.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).is_some_and(is_reference);
         (!is_command).then(|| start..self.end_of(assignment, end))
@@ -356,7 +358,7 @@ impl<'t> TextScanner<'t> {
     fn block_value(&self, assignment: &Assignment, kind: NameKind) -> Option<Range<usize>> {
         let end = self.end_of(assignment, assignment.value);
         let block = &self.text[assignment.line.end..end];
-        // A YAML alias refers to a value that may be anywhere in the text.
+        // A YAML alias, as in `key: *name`, refers to a value that may be anywhere, so hide the whole text.
         if block.contains(": *") {
             return Some(0..self.text.len());
         }
@@ -370,7 +372,7 @@ impl<'t> TextScanner<'t> {
     /// Returns the range to hide in a value such as that of `PASSWORD=abc`, with its continuation lines, or `None`
     /// if it is a setting or a reference. `rest` is the line from the start of the value on.
     fn unquoted_value(&self, assignment: &Assignment, kind: NameKind, rest: &str) -> Option<Range<usize>> {
-        // A YAML alias refers to a value that may be anywhere in the text.
+        // A YAML alias, as in `key: *name`, refers to a value that may be anywhere, so hide the whole text.
         if assignment.separator == Separator::Colon && rest.starts_with('*') && !rest.starts_with("**") {
             return Some(0..self.text.len());
         }
@@ -403,7 +405,7 @@ impl<'t> TextScanner<'t> {
             return None;
         }
 
-        // A quote inside that string is escaped twice.
+        // End at the first `\"` that has no further backslash: a quote inside the string is escaped twice.
         let mut quotes = rest.match_indices("\\\"").map(|(index, _)| index);
         quotes.find(|index| !rest[..*index].ends_with('\\')).filter(|length| *length > 0)
     }
@@ -429,7 +431,8 @@ impl<'t> TextScanner<'t> {
             let is_in_list = value.trim_ascii().is_empty()
                 && indentation == assignment.column
                 && content.starts_with("- ");
-            // A template may have directives in a block, or insert lines without indenting them.
+            // In a YAML block, also include an unindented line that cannot end the block. A template may have
+            // directives there, or insert lines without indenting them.
             let is_stray = is_block && assignment.separator == Separator::Colon && !ends_block(content);
             let is_indented = indentation > assignment.column && !content.is_empty();
             let is_skipped = content.is_empty() || (is_block && content.starts_with('#'));
@@ -460,7 +463,7 @@ fn first_field(value: &str, separator: Separator) -> &str {
 
 /// Whether the first field of a value shows that it is not a credential.
 fn is_setting(assignment: &Assignment, kind: NameKind, field: &str) -> bool {
-    // A call may have a default, as in `os.getenv("A", "b")`.
+    // A call is never a mere setting: its arguments may have a secret default, as in `os.getenv("A", "b")`.
     let is_call = field.ends_with('(');
     !field.is_empty() && !is_call && !is_secret_data(assignment.name) && !kind.holds(field)
 }
@@ -496,7 +499,8 @@ fn separator<'t>(name: &str, kind: NameKind, before: &str, after: &'t str) -> Op
 
     if let Some(value) = rest.strip_prefix(':') {
         let is_quoted_header = kind >= NameKind::Header && before.ends_with(QUOTES);
-        // Otherwise a colon belongs to an ARN, a URL or an IAM action.
+        // A colon assigns a value only before whitespace, after a quoted name, or in a quoted header. Any
+        // other is taken as part of an ARN, a URL or an IAM action, such as `secretsmanager:GetSecretValue`.
         let is_pair = value.chars().next().is_none_or(char::is_whitespace)
             || value.starts_with("\\n")
             || unquoted.len() < after.len()
@@ -514,7 +518,7 @@ fn separator<'t>(name: &str, kind: NameKind, before: &str, after: &'t str) -> Op
         return option_argument(after, unquoted).map(|value| (Separator::Equals, value));
     }
 
-    // SQL's `PASSWORD 'x'`.
+    // Accept a space between a credential's name and a quoted value, as in SQL's `PASSWORD 'x'`.
     (kind == NameKind::Credential && after.starts_with(' ') && rest.starts_with(QUOTES))
         .then_some((Separator::Equals, rest))
 }
@@ -522,7 +526,8 @@ fn separator<'t>(name: &str, kind: NameKind, before: &str, after: &'t str) -> Op
 /// The text from the argument of an option on, as in `--token abc`. `after` follows the option's name, and `unquoted`
 /// is the same without the name's closing quote.
 fn option_argument<'t>(after: &str, unquoted: &'t str) -> Option<&'t str> {
-    // The arguments may be the elements of a list.
+    // The value may be the next element of a list, as in `["--token", "abc"]` or on a `- abc` line, so skip
+    // the separators before it.
     let value = unquoted.trim_start_matches([' ', '\t', ',', '\\']);
     let next_line = value.trim_ascii_start();
     let is_continued = after[..after.len() - value.len()].contains([',', '\\']);
