@@ -60,7 +60,7 @@ impl DisplayNames {
                     self.names.insert(prefix.to_owned(), [&shown, &literal[..cut]].concat());
                 }
             }
-            // Fixes also name a resource or a module alone.
+            // A fix may name a resource or module without the rest of its address, so record each name too.
             for name in literal.split('.') {
                 self.add_public(name, redact);
             }

@@ -289,7 +289,7 @@ impl Masking {
 
     /// Whether the input or a rule marks a site's values, or a part of them.
     pub fn is_marked_site(&self, context: &SiteContext) -> bool {
-        // A secret's ancestors contain it.
+        // A site above a declared secret contains that secret, so it counts as marked too.
         let is_declared = !self.declared.is_empty() && {
             let path = if self.follows_moves { context.path() } else { stable_path(context) };
             self.declared_for(&path).meet(&path)
@@ -310,7 +310,8 @@ impl Masking {
         }
 
         let kind = self.kind_of(context);
-        // A readable value, as of `password_encryption`, still bears on a credential.
+        // A name that is related to a credential, such as `password_encryption`, counts even
+        // if its value is shown.
         if kind == NameKind::Related {
             return true;
         }
@@ -361,7 +362,7 @@ impl Masking {
 
     /// Both values with a placeholder for each secret. Returns `None` if that leaves nothing to read, or hides their difference.
     fn redacted(&self, values: [Option<ValueIn>; 2], kind: NameKind) -> Option<[Option<String>; 2]> {
-        // Either side may repeat a credential under another name.
+        // Collect the credentials of both sides first, so that a copy under another name is redacted too.
         let mut credentials = SecretTexts::default();
         for (document, node) in values.into_iter().flatten() {
             for (credential, _) in credentials_in(document, node, kind) {
@@ -547,14 +548,15 @@ fn embedded_reason(
     let normalized = Scalar::at(document, node)
         .map(|text| normalize::as_written(terms, normalize::NormalValue::Scalar(text)));
     let Some(Ok(normalize::NormalValue::Container(inner, root))) = normalized else {
-        // An unparsable string may still contain a secret.
+        // The string does not decode, so redact all of it if a rule marks a secret anywhere inside it.
         return rules.have_below(level, redacts).then_some(MaskReason::Declared);
     };
     if holds_secret(&inner, root) {
         return Some(MaskReason::Declared);
     }
 
-    // Only a rule can tell that the string is a document.
+    // If a credential shows only after decoding with `terms`, the usual search of the string would miss it,
+    // so redact the whole string.
     let has_credential = |document, node| !credentials_in(document, node, NameKind::Plain).is_empty();
     (has_credential(&inner, root) && !has_credential(document, node)).then_some(MaskReason::Guessed)
 }

@@ -23,7 +23,8 @@ impl SecretTexts {
     /// Does `add_of` and `add_state`, but spares such words, unless a rule of the user names them. Call
     /// `add_reused_settings` afterwards.
     pub fn add_except_settings(&mut self, document: &Rc<Document>, rules: &Rules) {
-        // The provider facts mark the whole map, whose values the loop records one by one.
+        // Skip the provider fact that marks all of a Secret's `stringData`. The loop below records its values
+        // one by one, so that it can spare settings.
         let is_secret = Cursor::root(document).get("kind").is_some_and(|kind| kind.json() == "\"Secret\"");
         let is_covered =
             |rule: &Rule| is_secret && rule.source.is_some() && rule.pattern.keys().eq(["stringData"]);

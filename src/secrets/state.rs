@@ -61,7 +61,8 @@ pub fn may_have_state_secrets(document: &Document) -> bool {
         SECRET_KEY => member_value(&text[end..]).is_some_and(|value| value.starts_with("true")),
         // An output is secret only if it holds one of Pulumi's special values, or if this list names it.
         OUTPUTS_KEY_END => has_special_values || text[..end].ends_with("\"additionalSecretOutputs\""),
-        // The escapes of ASCII letters. Go writes others, such as `\u003c`, in ordinary documents.
+        // An escaped ASCII letter (`\u004x` to `\u007x`) could disguise a key, so it counts as a hint. Other
+        // escapes do not: Go writes `\u003c` and the like in ordinary documents.
         ESCAPE => text[end..].starts_with(['4', '5', '6', '7']),
         _ => true,
     })
@@ -165,7 +166,7 @@ impl SecretSearch<'_> {
                 None => self.add(&["attributes"], attributes),
             }
         }
-        // Providers may keep anything in their private data.
+        // Always mask `private`: providers may keep anything there, including secrets.
         if let Some(private) = document.member(instance, "private") {
             self.add(&["private"], private);
         }
@@ -228,7 +229,8 @@ impl SecretSearch<'_> {
             }
         }
         for path in paths {
-            // Only the other document may have the input.
+            // Mask the input of the same name as a secret output. If this document has no such input, still
+            // record the pattern with the output's value: the other document may have the input.
             let found = path.find_in(document, inputs).or_else(|| path.find_in(document, outputs?));
             let Some(node) = found else { continue };
             let inner =
@@ -251,7 +253,7 @@ impl SecretSearch<'_> {
             document.member(manifest, "items"),
         ) {
             (Some("\"Secret\""), _) => self.add_secret_data(manifest),
-            // The API omits the kind of list items.
+            // The API omits the `kind` of list items, so treat every item of a `SecretList` as a Secret.
             (Some("\"SecretList\""), Some(items)) => self.within(Step::Key("items".to_owned()), |search| {
                 for item in elements(document, items) {
                     search.within(Step::AnyElement, |search| search.add_secret_data(item));
@@ -262,7 +264,7 @@ impl SecretSearch<'_> {
     }
 
     fn add_secret_data(&mut self, secret: NodeId) {
-        // `kubectl apply` copies the whole manifest into this annotation.
+        // `kubectl apply` copies the whole manifest into this annotation, so mask it like the data.
         const LAST_APPLIED: &[&str] =
             &["metadata", "annotations", "kubectl.kubernetes.io/last-applied-configuration"];
         let name = Cursor::at(self.document, secret).get("metadata").and_then(|each| each.text_of("name"));

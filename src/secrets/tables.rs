@@ -52,7 +52,8 @@ impl TableRedactor {
 
     /// Takes the lines of one cell, with their padding.
     fn redact_cell(&self, cell: &mut [&mut String]) {
-        // A break after a full line may be inside a word, or may have taken the place of a space.
+        // A break after a full line may be inside a word, or may have replaced a space. Search the text
+        // under both readings.
         let unbroken = unwrapped(cell, |_, _| false);
         let spaced = unwrapped(cell, |word, next| introduces_credential(word) || starts_credential(next));
         let compact: String = unbroken.split_whitespace().collect();
@@ -83,7 +84,7 @@ fn unwrapped(cell: &[&mut String], needs_space: fn(&str, &str) -> bool) -> Strin
             .unwrap_or_default();
         match line.len() - line.trim_end().len() {
             0 | 1 if !needs_space(last_word, next_line) => {}
-            // With a padding of two, the line was broken after a space.
+            // Two trailing spaces are the cell's padding and a space at which the line broke. Restore it.
             0..=2 => text.push(' '),
             _ => text.push('\n'),
         }
