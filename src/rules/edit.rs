@@ -80,7 +80,7 @@ pub fn merged(
 
 /// Whether a text has nothing to merge: only comments, an empty value, or types without rules.
 fn has_no_rules(text: Vec<u8>) -> bool {
-    // Comments alone are not a document in any syntax.
+    // A text of only comments does not parse, so retry with `{}` appended.
     let completed = [&text[..], b"\n{}"].concat();
     let read = |text| syntax::read(text, Limits::default()).ok();
     let Some(document) = read(text).or_else(|| read(completed)) else { return false };
