@@ -80,7 +80,7 @@ fn split_key(line: &str) -> Option<(&str, &str)> {
 }
 
 fn is_bare_key(key: &str) -> bool {
-    // An address may contain quotes: `aws_instance.web["a"]`.
+    // Look for quotes only before the first `[`: an address such as `aws_instance.web["a"]` is a bare key.
     let name = key.split('[').next().unwrap_or_default();
     let is_comment = key.starts_with("//") || key.starts_with("/*");
     !name.is_empty() && !is_comment && !name.contains(['"', '\'', '`']) && !key.contains(['{', '}'])

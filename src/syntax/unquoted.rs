@@ -55,7 +55,8 @@ impl<'d> UnquotedScalars<'d> {
     fn rewritten(&self, annotations: Annotations, limits: Limits) -> Option<Document> {
         let JsonWriter { json, offsets, warnings, .. } = self.write(annotations)?;
 
-        // The parser finds duplicate keys again.
+        // Drop the problems that would be reported twice: the writer warns about ambiguous values again, and
+        // the parser finds duplicate keys again.
         let is_kept = |problem: &&Problem| !matches!(problem.code, Code::YamlAmbiguous | Code::DuplicateKey);
         let kept = self.document.problems().iter().filter(is_kept);
         let mut problems: Vec<Problem> = kept.map(|problem| after_edit(problem, &offsets)).collect();

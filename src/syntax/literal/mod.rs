@@ -140,7 +140,7 @@ impl<'t> LiteralParser<'t> {
             let has_comma = self.eat(",");
             let is_last = self.peek().starts_with(close);
             if has_comma && is_last {
-                // JSON has no trailing commas.
+                // JSON has no trailing commas, so record that the syntax is at least JSONC.
                 self.advance(0, Syntax::Jsonc);
             } else if !has_comma && !is_last {
                 return Err(self.expected(&format!("',' or '{close}'")));

@@ -14,7 +14,8 @@ pub fn is_alias(text: &str) -> bool {
 /// Converts the value of `k: VALUE`. Also returns whether it has an ambiguous scalar.
 pub fn value_in_excerpt(member: &str, annotations: Annotations) -> Option<(String, bool)> {
     let writer = match to_json(member, annotations) {
-        // No string may equal an alias.
+        // An unresolved alias is written as the string `*name (alias)`. Give up if a real string looks like
+        // that, because the two would compare as equal.
         Ok(writer) if writer.json.split('"').any(is_alias) => return None,
         Ok(writer) => writer,
         Err(_) if member.contains(ALIAS) => return None,

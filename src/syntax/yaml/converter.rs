@@ -66,7 +66,7 @@ struct OpenCollection {
 impl YamlConverter<'_> {
     /// Converts YAML text to JSON, one parser event at a time.
     pub fn convert(text: &str, mode: YamlMode) -> Result<JsonWriter, Problem> {
-        // The parser would stop there without an error.
+        // Reject a NUL character here: the parser would take it for the end of the input, without an error.
         if let Some(offset) = text.find('\0') {
             return Err(Problem::new(Code::YamlSyntax, "invalid YAML: NUL character", point(offset)));
         }
@@ -134,21 +134,23 @@ impl YamlConverter<'_> {
         anchor: usize,
         tag: Option<&Tag>,
     ) -> Result<(), Problem> {
-        // yq and yamlfmt write this tag on every `<<`, even one that is a value. It overrides quotes.
+        // Read `!!merge <<` as a plain, untagged `<<`, even if it is quoted. yq and yamlfmt write this tag on
+        // every `<<`, even one that is a value.
         if content == "<<" && tag.and_then(core_name) == Some("merge") {
             return self.scalar(content, true, anchor, None);
         }
 
         let is_bare = is_plain && tag.is_none();
         let is_file = self.is_file();
-        // Text copied from a web page would silently lose its structure.
+        // Reject a non-breaking space as indentation or after a colon, as in text copied from a web page.
+        // YAML reads it as content, so the document would silently lose its structure.
         if is_file && is_plain && (content.starts_with('\u{a0}') || content.contains(":\u{a0}")) {
             return Err(self.unsupported("a non-breaking space (U+00A0) in place of a space"));
         }
 
         let is_file_key = is_file && self.open.last().is_some_and(|parent| parent.expects_key);
         match self.open.last_mut() {
-            // An empty document, as after a trailing `---`.
+            // Skip an empty document, as after a trailing `---`.
             None if is_file && is_bare && matches!(content, "" | "~") => return Ok(()),
             Some(map) if is_file_key && is_bare && content == "<<" => {
                 map.merge_start = Some(self.out.json.len());
@@ -188,7 +190,8 @@ impl YamlConverter<'_> {
             PlainScalar::AmbiguousBoolean | PlainScalar::AmbiguousNumber if self.is_file() => {
                 self.write_ambiguous(content);
             }
-            // YAML cannot express a lone surrogate, so no string equals this one.
+            // Write a number such as `0644` as a string that starts with a lone surrogate. YAML cannot
+            // express one, so the result never equals a real string such as `"0644"`.
             PlainScalar::AmbiguousNumber => self.out.json.extend(["\"\\udfff", content, "\""]),
             _ => json::push_quoted(&mut self.out.json, content),
         }
@@ -196,7 +199,7 @@ impl YamlConverter<'_> {
 
     /// Marks quotes and tags with trailing whitespace, which no plain scalar has and embedded JSON allows.
     fn write_spelling(&mut self, content: &str, is_plain: bool, has_tag: bool) {
-        // These show their quotes by their type.
+        // Integers and Booleans need no mark for quotes: `1` and `"1"` already differ by their JSON type.
         let is_integer = json::is_number(content) && content.bytes().all(|byte| byte.is_ascii_digit());
         let is_typed = is_integer || matches!(content, "true" | "false");
         if is_typed && is_plain && !has_tag {
@@ -245,7 +248,8 @@ impl YamlConverter<'_> {
                 .ok_or_else(|| self.unsupported("`<<` with a value that is not a mapping"))?;
         }
         self.out.json.push(if collection.is_map { '}' } else { ']' });
-        // The end event of a block collection is at the next token.
+        // The end event of a block collection is at the next token, so use the end of its last value. A flow
+        // collection ends after its closing bracket.
         let is_flow = self.text[self.event.start..].starts_with([']', '}']);
         self.end_node(collection.start, if is_flow { self.event.start + 1 } else { self.last_end })
     }
@@ -348,7 +352,7 @@ impl YamlConverter<'_> {
 
     fn syntax_error(&mut self, reason: &str, character: usize) -> Problem {
         let offset = self.byte_offset(character);
-        // The parser quotes an unexpected character, which may be part of a secret.
+        // Cut the unexpected character from the parser's message: it may be part of a secret.
         let reason = reason.split_once(": `").map_or(reason, |(reason, _)| reason);
         let problem = Problem::new(Code::YamlSyntax, format!("invalid YAML: {reason}"), point(offset));
         if self.text[offset..].starts_with('*') {

@@ -107,7 +107,7 @@ impl LineLexer {
     /// whether its value may continue on the next line.
     fn scan_block(&mut self, line: &[u8]) {
         let mut at = 0;
-        // A key starts at its tag or anchor.
+        // In `!tag key:` or `&anchor key:`, the key's column is that of the tag or anchor, so remember it.
         let mut node_start = None;
 
         while let Some(byte) = line.get(at) {

@@ -23,7 +23,7 @@ pub fn kubernetes_json(content: &str) -> Option<String> {
         return Some(boolean.to_string());
     }
 
-    // Their parser has no base 60.
+    // The parser of kubectl and Helm has no base 60, so a value such as `12:30` stays a string.
     if content.contains(':') || content.starts_with(char::is_alphabetic) {
         return Some(quoted(content));
     }
@@ -42,7 +42,7 @@ fn unsigned_number(digits: &str) -> Option<String> {
         return in_base(digits, 8);
     }
 
-    // `089` is not octal, so it is decimal.
+    // Digits such as `089` are not valid octal, so read them as decimal without the leading zeros.
     match resolve(digits.trim_start_matches('0')) {
         PlainScalar::Json(json) => Some(json),
         _ => None,

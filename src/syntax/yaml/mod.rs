@@ -68,7 +68,8 @@ pub fn other_spelling(value: Cursor<'_>) -> Option<&str> {
         _ => kubernetes_json(spelling)?,
     };
 
-    // Alignment can write another value at the place of the spelled one.
+    // Aligning the documents may have put another value at this position, so return the spelling only if it
+    // still means this value.
     (json == value.json() && value.kind() != NodeKind::String).then_some(spelling)
 }
 

@@ -78,7 +78,7 @@ fn number(content: &str) -> Option<PlainScalar> {
         return None;
     }
 
-    // YAML 1.1, which many tools still read, treats these as octal.
+    // A leading zero, as in `0644`, is ambiguous: YAML 1.1, which many tools still read, makes it octal.
     if integer.len() > 1 && integer.starts_with('0') {
         return Some(PlainScalar::AmbiguousNumber);
     }
