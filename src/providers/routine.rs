@@ -49,7 +49,8 @@ impl RoutineType {
     pub fn of(name: &str) -> Option<&'static RoutineType> {
         let name = short_type(name);
         let find = |name: &str| TYPES.iter().find(|each| each.types.iter().any(|listed| listed == name));
-        // An upload relaxes the data-loss gate, so only its listed spellings count.
+        // Fall back to the bridged Terraform type, but not for uploads: they relax the data-loss gate, so
+        // only their listed type names count.
         find(&name).or_else(|| find(&bridged_type(&name)?).filter(|routine| routine.upload_key.is_none()))
     }
 

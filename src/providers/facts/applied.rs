@@ -175,7 +175,8 @@ impl AppliedFacts {
     /// Whether the facts cover the top-level attribute of a path.
     pub fn is_listed(&self, path: &Path) -> bool {
         let Some(path) = self.relative(path) else {
-            // `Condition` is the only CloudFormation resource attribute that can delete the resource.
+            // A path outside the properties, such as `DependsOn`, counts as covered for CloudFormation. The
+            // exception is `Condition`, the only such attribute that can delete the resource.
             return self.facts.is_partial && path.first_name() != "Condition";
         };
         self.facts.has_attribute(&path.first_name())
@@ -185,7 +186,7 @@ impl AppliedFacts {
     pub fn is_managed(&self, path: &Path) -> bool {
         let Some(relative) = self.relative(path) else { return false };
         let attribute = self.facts.attribute_at(&relative);
-        // A document that omits a required attribute is partial.
+        // If a required attribute is omitted, the document is partial, so do not treat that as a removal.
         if attribute.is_some_and(|attribute| attribute.is(Trait::Required)) {
             return false;
         }

@@ -46,7 +46,7 @@ struct CompiledRules {
 /// Like [`Rules::with_facts`], but equal arguments share one result.
 pub fn combined_rules(given: &Rules, of_facts: Vec<Rc<Rule>>) -> Rc<Rules> {
     COMPILED.with_borrow_mut(|cache| {
-        // Most of the rules are shared, and `Rc` compares those by address.
+        // Comparing the rule lists is cheap: most rules are shared, and `Rc` compares those by address.
         if let Some(known) = cache.find(|known| known.given.can_replace(given) && known.of_facts == of_facts)
         {
             return Rc::clone(&known.combined);

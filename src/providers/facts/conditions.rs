@@ -135,7 +135,8 @@ impl<'a> Occurrence<'a> {
     fn changes_as(self, change: &str, order: &Value) -> Option<bool> {
         match (change, self.operand(OLD)?, self.operand(NEW)?) {
             ("remove-element", Operand::Collection(old), Operand::Collection(new)) => {
-                // The same block can be written in many ways.
+                // If the missing element is an object, answer "unknown": the new list may have the same
+                // block, written another way.
                 let removed = old.iter().find(|element| !new.contains(element));
                 removed.map_or(Some(false), |element| (!element.starts_with('{')).then_some(true))
             }
@@ -161,7 +162,8 @@ fn rank(a: &str, b: &str, order: &Value) -> Option<Ordering> {
         digits.map(Decimal::of_digits).collect()
     };
     let (a, b) = (numbers(a)?, numbers(b)?);
-    // `7` and `6.x` may mean any release of that series, so a common prefix decides nothing.
+    // `7` and `6.x` may mean any release of that series. If one version is a prefix of the other, as with `7`
+    // and `7.1`, their order is unknown.
     match a.iter().zip(&b).find(|(a, b)| a != b) {
         Some((a, b)) => a.partial_cmp(b),
         None if a.len() == b.len() && !a.is_empty() => Some(Ordering::Equal),
@@ -257,7 +259,8 @@ impl<'a> ConditionEvaluator<'a> {
         }
         tests.extend(case["change"].as_str().map(|change| occurrence.changes_as(change, &case["order"])));
         for path in case["unchanged"].as_array().into_iter().flatten().filter_map(Value::as_str) {
-            // Two spellings may name one value, so a difference is no proof of a change.
+            // Equal values pass this test. Different ones give "unknown" rather than false, because two
+            // spellings may name one value.
             let is_unchanged = |sibling: Occurrence| {
                 let [old, new] = sibling.sides.map(|side| side.map(Cursor::json));
                 (old == new || sibling.operand(OLD)? == sibling.operand(NEW)?).then_some(true)

@@ -28,11 +28,13 @@ pub fn conversion(facts: &TypeFacts, attribute: &Attribute, values: &[Cursor]) -
         return None;
     }
 
-    // Whether `CloudFormation` passes 1.30 as "1.30" or "1.3" depends on how the template is submitted.
+    // Do not convert a number such as 1.30: CloudFormation passes it as "1.30" or "1.3", depending on how the
+    // template is submitted.
     let is_ambiguous = |value: &Cursor| {
         Decimal::parse(value.json()).is_some_and(|number| number.plain().as_deref() != Some(value.json()))
     };
-    // The bridge for Terraform's plugin framework rejects a string in a Boolean attribute.
+    // Do not convert to a Boolean for a bridged provider that uses Terraform's plugin framework: that bridge
+    // rejects a string in a Boolean attribute.
     let is_rejected = facts.is_bridged && !facts.has_zero_values && wanted == ValueType::Boolean;
     if is_rejected || (facts.is_partial && values.iter().any(is_ambiguous)) {
         return None;
@@ -86,7 +88,8 @@ pub fn mistyped(attribute: &Attribute, path: &Path, value: Cursor) -> Vec<Mistyp
 }
 
 fn mistyped_scalar(attribute: &Attribute, path: Path, value: Cursor) -> Option<Mistyped> {
-    // In a field that takes an integer or a string, the string must be a port's name or a percentage.
+    // In a field that takes an integer or a string, the string must be a port's name or a percentage. So
+    // report a quoted number, such as "8080", as mistyped.
     let is_integer_or_string = attribute.is(Trait::Untyped) && attribute.normalizer.is_none();
     if is_integer_or_string && let Some(number) = value.text().and_then(|text| text.parse::<u32>().ok()) {
         return Some(Mistyped {

@@ -15,7 +15,8 @@ pub fn container_normalizer(attribute: &Attribute, tasks: &[Cursor], values: &[C
     if attribute.name != "container_definitions" || !attribute.is(Trait::Suppressed) {
         return None;
     }
-    // The keyword disregards every empty list, but the provider only those of the container itself.
+    // The normalizer ignores all empty lists, but the provider only those directly in a container. So do not
+    // use it if the documents differ in their more deeply nested empty lists.
     let lists: Vec<_> = values.iter().map(|value| nested_empty_lists(*value)).collect();
     if lists.iter().any(|each| *each != lists[0]) {
         return None;

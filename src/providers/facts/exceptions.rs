@@ -9,7 +9,8 @@ const IMMUTABLE: &str = "immutable";
 /// Returns an attribute's default as JSON, if it is the same in all `blocks`: the objects that have, or could have, the attribute.
 pub fn default_in<'a>(facts: &TypeFacts, attribute: &'a Attribute, blocks: &[Cursor]) -> Option<&'a str> {
     let usual = match attribute.default.as_deref()? {
-        // The dynamic bridge, whose types are all in `index`, keeps Terraform's default.
+        // Bridged providers replace this default with their own. The exception is the dynamic bridge, whose
+        // types are all in the `index` module.
         r#""Managed by Terraform""# if facts.is_bridged && !facts.name.contains(":index:") => {
             r#""Managed by Pulumi""#
         }
@@ -26,14 +27,14 @@ pub fn default_in<'a>(facts: &TypeFacts, attribute: &'a Attribute, blocks: &[Cur
 
 /// Whether omitting a computed attribute may still change it. `values` are its occurrences in the documents.
 pub fn is_reset_if_omitted(facts: &TypeFacts, attribute: &Attribute, values: &[Cursor]) -> bool {
-    // Pulumi generates a name if the program has none.
+    // Omitting the name of a bridged resource changes it, because Pulumi then generates one.
     let is_name = || {
         facts.root.child(&attribute.name).is_some_and(|top| std::ptr::eq(top, attribute))
             && (attribute.name == "name" || facts.root.child(&format!("{}_prefix", attribute.name)).is_some())
     };
     let is_auto_named = facts.is_bridged && !attribute.is(Trait::ReadOnly) && is_name();
 
-    // The API server never makes a Service headless.
+    // Omitting `clusterIP: None` changes it, because the API server never makes a Service headless by itself.
     let is_headless = attribute.name == "clusterIP" && values.iter().any(|value| value.json() == r#""None""#);
     is_auto_named || is_headless
 }

@@ -115,7 +115,7 @@ impl RuleWriter<'_> {
             return self.attribute(attribute, blocks, &steps, &[]);
         }
 
-        // Shared rules must see nothing of these documents.
+        // These rules are cached for other comparisons, so write them without the current `blocks`.
         let start = self.written.rules.len();
         self.attribute(attribute, &[], &steps, &[]);
         let rules = self.written.rules[start..].to_vec();
@@ -222,7 +222,7 @@ impl RuleWriter<'_> {
         };
         self.block(attribute, &steps, &values);
 
-        // The table omits nested attributes that have no facts of their own.
+        // The table omits nested attributes that have no facts of their own, so add a wildcard rule for them.
         let mutable = attribute.is(Trait::ForcingLength).then(|| term(Word::Cost(Cost::Mutable)));
         let optional = self.facts.has_zero_values.then(|| optional(ZERO_VALUES));
         self.add(below(&steps, Step::Any), mutable.into_iter().chain(optional).collect());
@@ -295,7 +295,8 @@ impl RuleWriter<'_> {
 
     /// The keywords that say what omitting the attribute means.
     fn scope(&self, attribute: &Attribute, default: Option<&str>, values: &[Cursor]) -> Vec<Term> {
-        // A document that omits a required attribute is partial.
+        // Add no keyword if omitting the attribute resets it, or if it is required. A document that omits a
+        // required attribute is partial, so the omission says nothing about its value.
         if attribute.is(Trait::Required) || is_reset_if_omitted(self.facts, attribute, values) {
             return Vec::new();
         }
@@ -313,7 +314,7 @@ impl RuleWriter<'_> {
     }
 
     fn normalizers(&self, attribute: &Attribute, values: &[Cursor]) -> Vec<Term> {
-        // In Pulumi, `{}` is a block that is present.
+        // Treat an empty value as missing only for a leaf: in Pulumi, `{}` is a block that is present.
         let is_leaf = attribute.children.is_none() && !attribute.is(Trait::Single);
         let has_empty = values.iter().any(|value| matches!(value.json(), r#""""# | "[]" | "{}"));
         let empty =
@@ -334,7 +335,7 @@ impl RuleWriter<'_> {
 
     /// Whether a Terraform provider's block is written both as an object and as a list of one.
     fn is_block_in_two_shapes(&self, attribute: &Attribute, values: &[Cursor]) -> bool {
-        // Pulumi takes an object only for a block that cannot repeat.
+        // Terraform accepts an object for any block, but Pulumi only for one that cannot repeat.
         let takes_object =
             self.facts.tool == PairTool::Terraform || (self.facts.is_bridged && attribute.is(Trait::Single));
         let is_block = attribute.children.is_some() && attribute.is_collection() && !attribute.is(Trait::Map);

@@ -9,7 +9,8 @@ use std::collections::BTreeSet;
 impl TypeFacts {
     /// Whether the JSON text of a resource may set a sensitive attribute. This is cheaper than parsing it.
     pub fn may_set_secret(&self, text: &str) -> bool {
-        // Without escapes, strings alternate with the text between them.
+        // Splitting at quotes yields each string and the text after it, so look for a sensitive key that is
+        // not null. An escape could break that split, so any backslash gives true.
         let mut parts = text.split('"').skip(1);
         text.contains('\\')
             || std::iter::from_fn(|| parts.next().zip(parts.next()))

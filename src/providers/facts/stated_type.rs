@@ -20,7 +20,8 @@ pub fn stated_type(documents: [&Document; 2]) -> Option<StatedType> {
     let mut first = types.next()??;
     if let Some(second) = types.next() {
         let second = second.filter(|second| second.name == first.name)?;
-        // A preview's new state has no outputs yet, which does not remove them.
+        // Compare only the roots that both sides have, if there are any. A preview's new state has no outputs
+        // yet, which must not be reported as their removal.
         if first.roots.iter().any(|root| second.roots.contains(root)) {
             first.roots.retain(|root| second.roots.contains(root));
         }

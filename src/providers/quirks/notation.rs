@@ -23,7 +23,8 @@ impl ValueNotation {
                 let mut decoded = parts.next()?.to_owned();
                 for part in parts {
                     let (digits, rest) = part.split_at_checked(3)?;
-                    // An escaped dot is part of a label, not a separator.
+                    // Give up on an escaped dot (`\056`): it is part of a label, but would
+                    // decode to a separator.
                     let byte =
                         u8::from_str_radix(digits, 8).ok().filter(|byte| byte.is_ascii() && *byte != b'.')?;
                     decoded.push(byte.into());

@@ -50,7 +50,7 @@ impl GoogleScope {
 
     fn expands_to(&self, pattern: &str, parent: &str) -> bool {
         let location = self.location.as_deref();
-        // A zone is its region and a letter, as in `us-east1-b`.
+        // If the location is a zone, such as `us-east1-b`, drop its letter to get the region.
         let region_of_zone =
             location.and_then(|name| name.rsplit_once('-')).filter(|(_, last)| last.len() == 1);
         let expected = pattern.split('/').map(|segment| match segment {

@@ -14,7 +14,8 @@ const TOKEN_VOLUME_PREFIX: &str = "kube-api-access-";
 pub fn add_defaults(added: &mut AddedValues, kind: &str, object: Field) {
     let spec = object.key("spec");
     for path in ["spec", "spec.template.spec", "spec.jobTemplate.spec.template.spec"] {
-        // `serviceAccount` is a deprecated alias.
+        // `serviceAccount` is a deprecated alias of `serviceAccountName`. The server fills
+        // each from the other.
         let [name, alias] = ["serviceAccountName", "serviceAccount"].map(|key| object.at(path).key(key));
         added.copy(name, alias);
         added.copy(alias, name);
@@ -104,7 +105,7 @@ fn job_labels(added: &mut AddedValues, object: Field) {
         added.add_if(pod_labels.key(name), !spec.key("manualSelector").manifest.is_some_and(Cursor::is_true));
     }
 
-    // A Job without labels gets those of its pods.
+    // A Job without labels gets those of its pod template, so count matching live labels as server-added.
     let labels = object.at("metadata.labels");
     let names = pod_labels.keys();
     let is_copied = labels.manifest.is_none_or(|labels| labels.members().next().is_none())

@@ -135,11 +135,13 @@ impl LiveValueSearch<'_> {
         let mut elements = list.live.into_iter().flat_map(Cursor::elements).zip(&live);
         let has_further = elements.any(|(value, name)| !in_manifest.contains(name) && !self.added.has(value));
 
-        // The order of variables and init containers matters.
+        // Matching by key would hide a reordering, which matters for variables and init containers. So
+        // require the same order for the elements that both lists have.
         let kept = live.iter().filter(|name| in_manifest.contains(name));
         let keeps_order = kept.eq(written.iter().filter(|name| in_live.contains(name)));
 
-        // Another port or mount path in place of the old one is an ordinary edit.
+        // If the key is a port or mount path and the manifest has a new one, it may be an edit of the live
+        // element. Keep matching by position then.
         let may_be_edited = key != "name" && written.iter().any(|name| !in_live.contains(name));
         has_further && keeps_order && !may_be_edited
     }

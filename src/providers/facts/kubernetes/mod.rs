@@ -90,7 +90,8 @@ pub fn object_facts(
 
     let ObjectRules { mut rules, live_values, .. } = written_for(documents[0]);
     if let Some(remote) = documents.get(2) {
-        // A rule applies to both documents, so it must not hide a value of the other.
+        // A rule applies to both Old and Remote. Keep one that was written for either only if the other has
+        // no value at that path or needs a rule there too, so that it hides no real value.
         let mut others = written_for(remote).rules;
         others.retain(|(path, _)| value_at(documents[0], path).is_none() || has_rule(&rules, path));
         rules.retain(|(path, _)| value_at(remote, path).is_none() && !has_rule(&others, path));
@@ -146,7 +147,8 @@ impl ObjectRules {
 
         let mut added = AddedValues::new(object);
         metadata::add_generated_name(&mut added, object.key("metadata"));
-        // Pulumi compares inputs, so an explicit default differs from an omitted one.
+        // Account for server defaults only in plain manifests. Pulumi compares inputs, so there an explicit
+        // default differs from an omitted one.
         if facts.is_manifest {
             self.manifest(facts, object, &mut added);
         }
@@ -168,7 +170,7 @@ impl ObjectRules {
             self.live_values = LiveOnlyValues::find(object, added, !lacks_schema(facts));
         }
 
-        // The type implies these fields, so either side may omit them.
+        // The type implies `apiVersion` and `kind`, so it is no change if only one side has them.
         for name in ["apiVersion", "kind"] {
             if object.key(name).is_live() != object.key(name).is_set() {
                 self.add_at(name, &["computed", "write-only"]);
@@ -214,7 +216,8 @@ impl ObjectRules {
             self.add_at("spec.clusterIP", &[r#"ignore("set by Kubernetes")"#]);
         }
 
-        // The cluster may have given a live object its class.
+        // Removing `storageClassName` counts as changing an immutable field only if Old is an applied
+        // manifest. In an object read from the cluster, the cluster may have set the class.
         let is_applied = !object.live.is_some_and(is_live_object);
         let is_stated = |name: &str| spec.key(name).is_set() || (is_applied && name != "volumeName");
         for name in ["storageClassName", "volumeName"] {
@@ -223,7 +226,8 @@ impl ObjectRules {
             }
         }
 
-        // The class comes and goes with that type.
+        // `loadBalancerClass` may be set or cleared when the type changes, so it is immutable only while the
+        // Service stays a LoadBalancer.
         let (r#type, class) = (spec.key("type"), spec.key("loadBalancerClass"));
         let stays_load_balancer =
             kind == "Service" && [r#type.live_text(), r#type.text()] == ["LoadBalancer"; 2];
@@ -236,7 +240,7 @@ impl ObjectRules {
     fn added(&mut self, added: &AddedValues, field: Field) {
         let Some(live) = field.live.filter(|live| added.has_part_of(*live)) else { return };
         if added.has(live) && live.kind() == NodeKind::List && field.manifest.is_some() {
-            // The manifest has an empty list.
+            // The manifest has an empty list that the server filled, so write the rule for its elements.
             return self.below(Step::AnyElement, &mut |writer| writer.add(ADDED));
         }
         if added.has(live) || (field.manifest.is_none() && is_all_added(added, live)) {
@@ -263,7 +267,7 @@ impl ObjectRules {
             return;
         }
 
-        // The server prints some unset fields as null.
+        // The server prints some unset fields as null. Mark those that the manifest omits as optional.
         for key in field.keys().into_iter().filter(|key| !field.key(key).is_live() && !manifest.has(key)) {
             self.below(Step::Key(key), &mut |writer| writer.add(&["optional"]));
         }
@@ -271,7 +275,8 @@ impl ObjectRules {
         let is_root = attribute.is_some_and(|attribute| attribute.name.is_empty());
         for (key, value) in manifest.members() {
             let child = attribute.and_then(|attribute| attribute.child(&key));
-            // Custom resources and their schemas are stored as written.
+            // Do not descend into a custom resource's fields or a CRD's schema: the server stores those as
+            // written, including empty values.
             let is_stored_as_written = child.is_none() && (is_root || key == "openAPIV3Schema");
             if !is_stored_as_written {
                 let member = Field { manifest: Some(value), ..field.key(&key) };
@@ -296,7 +301,8 @@ impl ObjectRules {
             return self.add(&["empty-is-missing"]);
         }
 
-        // A zero leaves the choice to the server, which has chosen nothing.
+        // A zero value, such as `""` or `0`, leaves the choice to the server. The live object has no value
+        // either, so treat that zero as equal to a missing value.
         let Some(attribute) = attribute else { return };
         let is_string_with_default = attribute.default.is_some() && value.kind() == NodeKind::String;
         let is_chosen_by_server = attribute.is(Trait::Computed) || is_string_with_default;
