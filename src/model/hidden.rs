@@ -74,7 +74,8 @@ impl Gaps {
     }
 
     fn has_gap_within(&self, path: &Path) -> bool {
-        // The paths inside a value directly follow its own.
+        // In sorted order, the paths inside a value directly follow its own, so check only the first
+        // path at or after `path`.
         let is_inside =
             |paths: &BTreeSet<Path>| paths.range(path..).next().is_some_and(|next| path.contains(next));
         self.hides_children(path) || self.containers().into_iter().any(is_inside)
