@@ -62,7 +62,8 @@ impl Serialize for PathStep {
             Step::Index(index) => serialize_number(*index, serializer),
             Step::Match(members) => {
                 let entries = members.iter().map(|(key, value)| (key, KeyValue(value)));
-                // serde-wasm-bindgen assigns properties, and assigning `__proto__` does not create one.
+                // serde-wasm-bindgen assigns properties, which would lose a key named `__proto__`. Build such
+                // an object with `Object.fromEntries` instead.
                 #[cfg(target_family = "wasm")]
                 if members.iter().any(|(key, _)| key == "__proto__") {
                     let entries: Vec<_> = entries.collect();
@@ -72,7 +73,7 @@ impl Serialize for PathStep {
                 }
                 serializer.collect_map(entries)
             }
-            // Only patterns have such steps.
+            // Wildcard steps occur only in patterns. Write them in path syntax.
             pattern => serializer.collect_str(&Path(vec![pattern.clone()])),
         }
     }
