@@ -15,7 +15,7 @@ thread_local! {
 /// returns 0 and frees all pending buffers.
 #[wasm_bindgen(js_name = resizeBuffer)]
 pub fn resize_buffer(pointer: u32, length: u32) -> u32 {
-    // An empty buffer needs a unique pointer too.
+    // Buffers are identified by their pointer, so allocate one byte for an empty one to make it unique.
     let mut text = optional(pointer).unwrap_or_else(|| Vec::with_capacity(usize::from(length == 0)));
     PENDING.with_borrow_mut(|pending| {
         if !json::resize(&mut text, length as usize) {
