@@ -127,7 +127,8 @@ impl ReviewedPlan {
         let is_shown = |each: &AssessedDifference| {
             is_cause(each) || !is_computed(change, reviewed, each) || self.is_forcing_id(index, &each.path)
         };
-        // The keys do not cover changes without values, or to the provider, so such resources are grouped by their rows.
+        // Grouping keys do not cover a change without values, or a change of provider. Give such a resource
+        // no keys, so that it is grouped by its rows instead.
         let grouping =
             if change.printed.valueless_changes.is_empty() && change.pulumi.provider_change.is_none() {
                 grouping_keys(change, reviewed, &differences, is_shown)
@@ -161,8 +162,9 @@ impl ReviewedPlan {
                 .and_then(value)
                 .is_some_and(|prior| value(&documents.new) == Some(prior));
             let is_unreturned = is_same_input && difference.kind == ChangeKind::Add;
-            // The state keeps a dynamic provider's old code until the next update, and a null declares an
-            // output.
+            // An unchanged input that differs from the state counts as drift, with two exceptions for dynamic
+            // resources: the state keeps the provider's old code until the next update, and a null input only
+            // declares an output.
             let differs_from_state = is_same_input
                 && !is_unreturned
                 && difference.really_changes() == ReallyChanges::Yes
@@ -206,7 +208,8 @@ impl ReviewedPlan {
     fn find_sources(&self, index: ChangeId, reviewed: &ReviewedResource, attributes: &mut [CausalAttribute]) {
         let graph = &self.inputs.graph;
         let outcomes = self.inputs.outcomes(&self.resources);
-        // Old IDs link what local values and plan text hide.
+        // Local values and plan text hide references, so also use the sources that the simulation of moves
+        // found from the old IDs that this resource holds.
         let moved_sources = self.moves().effect(index).map_or(&[][..], |effect| &effect.sources);
         if graph.used(index).next().is_none() && moved_sources.is_empty() {
             return;
@@ -224,7 +227,8 @@ impl ReviewedPlan {
             let mut sources = graph.all_sources(index, &|name| name == property, &outcomes);
             sources.retain(|source| *source != nearest && self.roots[*source] != index);
             if moved.is_some() {
-                // The old IDs tell which instances the property uses. Its references only name the resource.
+                // A reference names a resource with all its instances. Of those, keep only the ones whose old
+                // IDs the property held.
                 let is_held = |source: &ChangeId| moved_sources.contains(&(property.clone(), *source));
                 sources.retain(|source| is_held(source) || !graph.instances_of(nearest).contains(source));
             }
@@ -234,7 +238,8 @@ impl ReviewedPlan {
             let supplied =
                 if has_unknown { self.documents(nearest).map(|sides| Values::of(&sides.new)) } else { None };
             for attribute in attributes {
-                // An edit may only share its property with an unknown value.
+                // One property can hold both an unknown value and an unrelated edit. In that case, link the
+                // edit to the sources only if its new value contains a value of the nearest one.
                 let value = raw_at(&reviewed.documents.new, attribute.path());
                 let is_unrelated = attribute.difference.class == Classification::Different
                     && supplied.as_ref().zip(value).is_some_and(|(supplied, value)| {
@@ -260,7 +265,7 @@ impl ReviewedPlan {
         let diagnoser = Diagnoser { change, reviewed, knowledge: reviewed.knowledge(), has_other_pending };
         let dynamic_inputs = if change.is_dynamic() { self.prior_inputs(index) } else { None };
 
-        // Caches the search for each property.
+        // The other owner of each property, so that the search runs once per property.
         let mut owners: Vec<(String, Option<OtherOwner>)> = Vec::new();
         for attribute in attributes.iter_mut().take(MAX_DIAGNOSED) {
             let is_regenerated = || !has_other_pending && is_generated_trigger(change, reviewed, attribute);

@@ -49,7 +49,8 @@ impl ReviewedPlan {
             if is_upgraded_beside_change(change) {
                 causes.retain(|because| because.event != Some(Event::Provider));
             } else if change.pulumi.provider_change.is_some() {
-                // A new provider can replace a resource whatever else changes, so it must not end up among "2 more".
+                // A new provider can replace a resource whatever else changes. List it first, so that a
+                // report does not fold it into "2 more".
                 causes.order_by_key(|because| because.path.as_deref() != Some("provider"));
             }
             if self.has_rival_causes(index) {
@@ -80,7 +81,8 @@ impl ReviewedPlan {
             return Vec::new();
         }
 
-        // An unknown value that is no cause is computed.
+        // Blame the sensitive marks only if every difference is an unknown value. Those are computed by the
+        // provider, since none was found to be a cause.
         let differences = &self.analysis(index).differences;
         if differences.iter().any(|each| each.class != Classification::Unknown) {
             return Vec::new();
@@ -102,15 +104,16 @@ impl ReviewedPlan {
             return false;
         }
 
-        // Whichever keys a dynamic provider names, a row lists the edited inputs, and a block the old
-        // outputs.
+        // For a dynamic resource, Pulumi's text lists the edited inputs or the old outputs, whichever keys
+        // force the replacement. So if the only differences are removed keys, leave the cause open.
         let attributes = self.causal_attributes(index);
         let lists_keys = !attributes.is_empty() || !change.printed.gaps.listed.keys.is_empty();
         if change.is_dynamic() && lists_keys && attributes.iter().all(is_old_only) {
             return true;
         }
 
-        // A diagnosis that holds for every candidate is not a guess.
+        // The causes are not rivals if all are spurious, since that diagnosis holds whichever one forces the
+        // replacement, or if a provider fact applies to one.
         let are_all_spurious = change.printed.valueless_changes.is_empty()
             && attributes.iter().all(CausalAttribute::is_spurious);
         if are_all_spurious || attributes.iter().any(|attribute| attribute.fact.is_some()) {
@@ -119,7 +122,8 @@ impl ReviewedPlan {
 
         let facts = self.inputs.facts_for(&change.r#type);
         let is_known = |path: &Path| facts.as_ref().is_some_and(|facts| facts.can_force(path) == Some(true));
-        // Another version of the same provider replaces nothing by itself, and an unnamed change may be just that.
+        // Do not count `provider` as a candidate if only its version changes, which replaces nothing by
+        // itself, or if the input does not say how it changes.
         let may_be_upgrade = matches!(
             change.pulumi.provider_change.as_deref(),
             Some(ProviderChange::Upgrade(_) | ProviderChange::Unspecified)
@@ -145,7 +149,8 @@ impl ReviewedPlan {
         let is_linked = |attribute: &CausalAttribute| {
             attribute.other_owner.is_some() || attribute.other_name.is_some() || !attribute.sources.is_empty()
         };
-        // A provider that lists the changed paths has disregarded the other inputs that differ.
+        // If the provider lists the changed paths, it has disregarded the other inputs that differ, so only
+        // the listed ones can be direct causes.
         let is_named = |attribute: &CausalAttribute| is_named_by_step(change, attribute.path());
         let has_named = attributes.iter().any(is_named) || !change.printed.valueless_changes.is_empty();
         let is_candidate = |attribute: &CausalAttribute| !has_named || is_named(attribute);
@@ -153,12 +158,14 @@ impl ReviewedPlan {
             .iter()
             .any(|attribute| (is_plain(attribute) && is_candidate(attribute)) || is_linked(attribute));
 
-        // Old plans omit replace paths, and a difference need not be the cause.
+        // Old plans omit replace paths. If nothing shows what forces such a replacement, name no difference
+        // as its direct cause.
         let is_explained = action == Action::Update
             || change.has_unmarked_cause()
             || !change.replace_paths.is_empty()
             || attributes.iter().any(|attribute| attribute.difference.forces_replace);
-        // A fragment may omit the forcing line, so a possible default in it is not a probable cause.
+        // A fragment of a plan may omit the line that forces the replacement. Do not blame a difference in it
+        // that may only be a default.
         let may_be_default = |attribute: &CausalAttribute| {
             change.has_unmarked_cause()
                 && change.tool.plans_state
@@ -253,12 +260,14 @@ impl ReviewedPlan {
             {
                 Some(self.with_counterpart(Event::Renamed, counterpart.change))
             }
-            // Removing another item deletes the object at the last index.
+            // An index shift, with a counterpart to name. A deletion can be one too: removing an earlier item
+            // of a list deletes the object at the last index.
             (Action::Delete, _, Some(counterpart))
             | (Action::Replace | Action::Update, Some(counterpart), _) => {
                 Some(self.with_counterpart(Event::Shifted, counterpart.change))
             }
-            // An item was inserted before it.
+            // The object shifts to another index, and a newly inserted item takes this one, so there is no
+            // counterpart to name.
             (Action::Replace | Action::Update, None, Some(_)) => Some(self.event(index, Event::Shifted)),
             _ => {
                 let of = Some(self.changes()[index].cloudformation.stated_move.clone()?);
@@ -277,7 +286,8 @@ impl ReviewedPlan {
         let attributes = self.causal_attributes(index);
         let has_new_provider = self.inputs.plan.changes[index].other_reasons.contains(&"provider");
         let provider = if has_new_provider { self.changing(index, LinkKind::Provider) } else { None };
-        // A provider that only awaits an update has its own fix, which keeps that update.
+        // If the new provider only awaits another resource's update, do not follow the cascade past it. The
+        // provider has its own fix, which keeps that update.
         let is_followed =
             provider.map_or(attributes.is_empty(), |provider| self.awaited_update(provider).is_none());
         let followed = is_followed.then(|| self.roots[index]);
@@ -400,7 +410,8 @@ pub fn is_read_late(change: &ResourceChange) -> bool {
 
 /// The causes of an action other than property changes.
 fn events(change: &ResourceChange, action: Action, plan: &ReviewedPlan) -> Vec<Event> {
-    // The engine creates a deleted object again, whether or not any other reason still holds.
+    // If an earlier update already deleted the object, give only that cause: the engine creates it again
+    // whether or not any other reason still holds.
     if change.pulumi.is_already_deleted {
         return vec![Event::AlreadyDeleted];
     }
@@ -417,7 +428,7 @@ fn events(change: &ResourceChange, action: Action, plan: &ReviewedPlan) -> Vec<E
             Action::Create if plan.drift_of(change).is_some() => Some(Event::Gone),
             Action::Create => Some(Event::New),
             Action::Delete if change.deposed.is_some() => Some(Event::Deposed),
-            // A past deletion has no known cause.
+            // For a deletion that has already happened, the input shows no cause, so give none.
             Action::Delete if plan.has_happened(change) => None,
             Action::Delete => change.delete_event,
             Action::NoOp if change.previous_address.is_some() => Some(Event::Moved),

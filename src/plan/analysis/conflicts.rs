@@ -212,7 +212,8 @@ impl ReviewedPlan {
         if own_type == other_type {
             return id.is_some() && id == values.first("id");
         }
-        // Without its configuration, a parent's copy of a child's setting looks like an argument.
+        // If `other` is the parent type, as a bucket is to its versioning, it may only mirror this resource's
+        // setting. Without its configuration that looks like an argument, so report no match.
         if own_type.starts_with(other_type) && self.changes()[other].written.is_none() {
             return false;
         }

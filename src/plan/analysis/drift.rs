@@ -44,7 +44,7 @@ impl Drift {
         let is_as_recorded = || asked.get(&name).is_some_and(|value| value.fits(recorded()));
         let is_undone =
             || self.differences.iter().any(|other| is_reverse(other, difference)) && is_as_before();
-        // The first refresh turns nulls into empty values, which explains no other difference.
+        // The first refresh turns nulls into empty values. Do not count that as drift of the property.
         let has_drifted = self.differences.iter().any(|other| {
             other.path.0.first() == path.0.first()
                 && !matches!(other.cause, Cause::Empty | Cause::NullMissing)

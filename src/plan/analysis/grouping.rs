@@ -34,11 +34,12 @@ pub fn grouping_keys(
     for difference in differences {
         let is_computed = difference.class == Classification::Unknown && !difference.forces_replace;
         if is_computed && !is_shown(difference) {
-            // A diff counts the attributes that it hides, so their paths are part of the key.
+            // A diff prints the number of hidden attributes, so hash the path of each, though not its value.
             values.update(difference.path.to_string());
             values.update([0]);
 
-            // A list that is paired again may print its old elements whole, with their computed members.
+            // If a list's elements are paired by content instead of by index, the diff may print an old
+            // element whole, with its computed members. So hash the old value too.
             let is_in_list = difference.path.0.iter().any(|step| matches!(step, Step::Index(_)));
             if is_in_list && mispaired_lists.iter().any(|list| list.contains(&difference.path)) {
                 let context = decision.context(difference.site?);
@@ -53,7 +54,8 @@ pub fn grouping_keys(
         }
         add_assessment(reviewed, difference, &context, &mut shape);
         add_enclosing_elements(&context, &mut visited, &mut values);
-        // Equal unknown blocks have a row only in the resources that configure them.
+        // A wholly unknown block gets a row only if the resource configures it. Mark a computed one, so that
+        // the two kinds get different keys.
         let is_block = context.new.is_some_and(|node| Cursor::at(context.documents.new, node).is_container());
         if is_block && is_computed_block(change, reviewed, &difference.path) {
             shape.push('?');
@@ -65,7 +67,7 @@ pub fn grouping_keys(
             values.update(value);
             values.update([0]);
             shape.push(node.map_or('-', |node| char::from(b'a' + document.kind(node) as u8)));
-            // The rows of a list depend on its elements.
+            // The rows of a list or map depend on its contents, so make those part of the shape too.
             if is_container {
                 shape.push_str(&digest(Sha256::new_with_prefix(value)));
             }
@@ -74,7 +76,7 @@ pub fn grouping_keys(
 
     add_masking(&reviewed.explained.masking, &sketches, &mut values);
 
-    // A digest needs no redaction, which could make two paths equal.
+    // Return digests, not text: text would need redaction, which could make two different paths equal.
     let edit = digest(values.chain_update(&shape));
     Some(GroupingKeys { edit, shape: digest(Sha256::new_with_prefix(shape)), values: sketches })
 }

@@ -37,7 +37,8 @@ pub fn may_be_rewritten(change: &ResourceChange, documents: &Documents, attribut
 
     let [stored, input] = [&documents.old, &documents.new]
         .map(|side| attribute.path().find(side).and_then(|node| Scalar::at(side, node)));
-    // A stored `0` or `false` may stand for a word such as "off". Any other empty value was not read back.
+    // If the state has an empty value, the input was not read back, which is no rewrite. The exception is a
+    // stored `0` or `false`, which may be the service's form of a word such as "off".
     if attribute.diagnosis == Diagnosis::ReadsEmpty
         && !matches!(stored, Some(Scalar::Number(_) | Scalar::Boolean(_)))
     {

@@ -19,7 +19,7 @@ impl ReviewedPlan {
         let may_have_parents = self.inputs.graph.used(index).next().is_some() || self.is_modified(index);
         let attributes = if may_have_parents { self.causal_attributes(index) } else { &[] };
         let sources = attributes.iter().flat_map(|attribute| {
-            // A known value has a single source.
+            // An unknown value may depend on all its sources. For a known value, take only the nearest.
             let count = if attribute.is_unknown() { usize::MAX } else { 1 };
             let sources =
                 attribute.sources.iter().take(count).copied().chain(self.held_owners(index, attribute));
@@ -30,7 +30,8 @@ impl ReviewedPlan {
         let is_triggered = change.other_reasons.contains(&"trigger");
         let trigger = if is_triggered { self.changing(index, LinkKind::Trigger) } else { None };
         let nearest = self.parents[index].or(trigger);
-        // The attributes know better which instance of a resource they use.
+        // If an attribute already links to an instance of the same resource, drop `nearest`: the attribute's
+        // link is more exact about the instance.
         let name_of = |index: &ChangeId| &self.changes()[*index].name;
         let nearest =
             nearest.filter(|parent| sources.iter().all(|(source, _)| name_of(source) != name_of(parent)));

@@ -42,7 +42,8 @@ impl<'r> ComparedPolicies<'r> {
             has_other_change: false,
         };
         for pair in policy_pairs(attribute, values) {
-            // A replacement resets what the configuration does not set.
+            // A replacement resets an attribute that the configuration does not set, so do not report a
+            // policy that disappears in one as removed.
             let is_reset = action == Action::Replace && pair.new.is_none() && pair.path() == *attribute;
             if !is_reset && !is_withheld(reviewed, &pair) {
                 compared.add(pair, change, reviewed);

@@ -24,7 +24,8 @@ pub fn new_public_grants(name: &str, old_json: &str, new_json: &str) -> Vec<Stri
     let is_access = ATTRIBUTES.means_access(name);
     let mut gained = grants_in(new_json, is_access, MAX_EMBEDDED);
     for old in grants_in(old_json, is_access, MAX_EMBEDDED) {
-        // `public-read-write` includes `public-read`.
+        // A grant is not new if an old one equals or includes it, as `public-read-write` includes
+        // `public-read`.
         if let Some(position) = gained.iter().position(|new| old.starts_with(new)) {
             gained.swap_remove(position);
         }

@@ -37,7 +37,8 @@ impl CausalAttribute {
             _ if self.other_name.is_some() => {
                 Assessment::new(No, "The state has this value under another name.")
             }
-            // A replacement recreates the other owner's value too, but an update really removes it.
+            // Another resource manages the removed value. A replacement recreates that value too, so the
+            // difference is probably not real. An update really removes it (next arm).
             _ if other_owner.is_some_and(|other_owner| other_owner.explains_all) && is_replaced => {
                 Assessment::new(ProbablyNot, "Another resource manages the removed value.")
             }
@@ -52,10 +53,11 @@ impl CausalAttribute {
             }
             Classification::Masked if change.has_elided_values() => Unknown.into(),
             Classification::Masked if is_uncompared(change, documents, &self.difference) => Unknown.into(),
-            // The tool saw both values.
+            // The tool compared the values behind the masks, so trust it that they differ.
             Classification::Masked => Yes.into(),
             _ if self.changes_each_run && is_generated(old, self.path()) => ProbablyNot.into(),
-            // Both sides of a plan are configuration, so a missing key was removed on purpose.
+            // In a plan, a missing key was removed from the configuration on purpose. Count it as a real
+            // change, although it looks like a value that the service filled in.
             Classification::Different
                 if cause == Cause::BackendFilled && self.difference.really_changes() == Unknown =>
             {
@@ -107,7 +109,7 @@ pub fn mark_moved_values(change: &ResourceChange, documents: &Documents, attribu
     let gained = |attribute: &CausalAttribute| match attribute.diagnosis {
         _ if is_hidden(change, attribute) => None,
         Diagnosis::Added => block_and_string(new, attribute.path()),
-        // Providers store an omitted string as "".
+        // Providers store an omitted string as "", so treat a change from "" as an addition.
         Diagnosis::Changed if documents.old_side().is_unset(attribute.path()) == Truth::Yes => {
             block_and_string(new, attribute.path())
         }

@@ -24,7 +24,8 @@ fn keyed_moves(plan: &ReviewedPlan, set: &MoveSet) -> Option<(String, Vec<Addres
     for index in set.members.iter().copied() {
         let change = &plan.changes()[index];
         let is_external = change.written.as_ref().is_some_and(|written| written.external_module.is_some());
-        // The instances of a module share one definition, but not their keys.
+        // Suggest no keys inside an external module, or a module instance such as `module.a[0]`: all
+        // instances share one definition, but each would need its own keys.
         if is_external || Place::dotted(&change.address).module.contains('[') {
             return None;
         }
@@ -60,7 +61,8 @@ fn survivors<'p>(plan: &'p ReviewedPlan, list: &'p [ChangeId]) -> impl Iterator<
 
 /// Returns an attribute with a distinct string for each survivor, and each survivor's index with that string as JSON.
 fn keys_of(plan: &ReviewedPlan, list: &[ChangeId]) -> Option<(String, Vec<(String, String)>)> {
-    // Unchanged instances need a move too, and text does not list them.
+    // Unchanged instances need a move too, and plan text omits them. So give up if an index is missing, or if
+    // text has no creation or deletion to show where the list ends.
     let position = |index: &ChangeId| Place::dotted(&plan.changes()[*index].address).key;
     let has_all =
         (0..list.len()).all(|number| list.iter().any(|index| position(index) == format!("[{number}]")));

@@ -125,7 +125,7 @@ impl ReviewedPlan {
                 && old.value.text == new.value.text
         };
 
-        // The provider computes the identifiers of the old object anew.
+        // An old value also counts as kept if it is now unknown, as the identifiers of a new object are.
         let is_kept = |old: &AttributeValue| {
             values.iter().any(|new| are_equal(old, new) || (new.path == old.path && is_unknown(new)))
         };
@@ -336,7 +336,8 @@ impl<'r> SecurityFinder<'r> {
     fn check_difference(&mut self, difference: &AssessedDifference) {
         let (reviewed, path) = (self.reviewed, &difference.path);
         if difference.class == Classification::Unknown {
-            // Other unknown values are mostly the IDs of replaced objects.
+            // Report an unknown value only if an update puts it in place of a security-sensitive JSON
+            // document, such as a policy. Other unknown values are mostly the IDs of replaced objects.
             let old = &reviewed.documents.old;
             let was_document = path.find(old).is_some_and(|node| Cursor::at(old, node).holds_json_object());
             if self.action == Action::Update
@@ -415,7 +416,8 @@ impl<'r> SecurityFinder<'r> {
 
     /// The broad grants that a value gains.
     fn new_grants(&self, setting: &SecuritySetting, change: &SettingChange) -> Vec<String> {
-        // A boundary grants nothing, so the first one can only limit.
+        // Report no grants in a deny rule, or in a permissions boundary where there was none: a boundary
+        // grants nothing, so adding one can only limit access.
         let is_first_boundary = setting.name.contains("permissionsboundary")
             && change.old.json.as_deref().is_some_and(|old| !is_on(old));
         if change.new.is_in_deny_rule || is_first_boundary {
@@ -498,7 +500,8 @@ impl<'r> SecurityFinder<'r> {
     /// Whether a new grant matters in the attribute with this dotted name.
     fn widens_access(&self, grant: &str, name: &str, is_setting: bool) -> bool {
         let last_name = name.rsplit('.').next().unwrap_or_default();
-        // Many harmless actions require every resource, so only a statement that loses its scope counts.
+        // Many harmless actions require `Resource: "*"`, so ignore it in a created resource. It counts only
+        // where an existing one gains it.
         if matches!(last_name, "resource" | "resources") && self.action == Action::Create {
             return false;
         }

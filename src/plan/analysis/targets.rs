@@ -20,7 +20,8 @@ impl ReviewedPlan {
                 && matches!(self.happens(*index), Action::Replace | Action::Delete)
         };
         let mut pending: Vec<ChangeId> = ChangeId::all(changes.len()).filter(is_destroyed).collect();
-        // Two are enough to find one other than any given resource.
+        // Destructions that have a known cause. Two are enough: the loop below only needs one that is not the
+        // resource itself.
         let certain: Vec<ChangeId> =
             pending.iter().copied().filter(|index| !self.has_only_unknown_causes(*index)).take(2).collect();
 

@@ -53,7 +53,8 @@ impl ReviewedPlan {
             return true;
         }
 
-        // A replacement recomputes values, and turns empty ones into nulls, as in `tags = {} -> null`.
+        // Ignore the differences that any replacement has: recomputed values, and empty values that become
+        // null, as in `tags = {} -> null`.
         let is_effect_of_replacement = |difference: &AssessedDifference| {
             let is_empty = documents.sides().iter().all(|side| side.is_zero(&difference.path) == Truth::Yes);
             difference.consequence.is_some() || is_empty
@@ -73,7 +74,8 @@ impl ReviewedPlan {
             return None;
         }
 
-        // The fix for a replacement leaves a difference that forces nothing, even if that is spurious too.
+        // The fix restores only the causes of the action. Any other difference stays, even a spurious one, so
+        // return no verdict if there is one that is not a mere consequence.
         let restored = self.causal_attributes(index).iter().filter(|each| each.differs_in_form());
         let is_gone = |difference: &AssessedDifference| {
             difference.consequence.is_some()

@@ -74,7 +74,8 @@ impl ReviewedPlan {
                 }
             }
 
-            // Resources in or behind a cycle are never ready, and keep this verdict.
+            // The initial verdict. Resources in or behind a dependency cycle never become ready, so they keep
+            // it.
             let undecided = |(index, (verdict, _)): (ChangeId, &(ReallyChanges, _))| CascadeVerdict {
                 really_changes: ReallyChanges::Unknown.max(*verdict),
                 roots: vec![self.roots[index]],
@@ -103,14 +104,16 @@ impl ReviewedPlan {
         (own_verdict, parents): &(ReallyChanges, Vec<ChangeId>),
         verdicts: &[CascadeVerdict],
     ) -> CascadeVerdict {
-        // Only the simulation can tell whether a move also helps a dependent.
+        // If a move helps a parent, inherit `Unknown` at best. Only the simulation of moves can tell whether
+        // it also helps this resource.
         let inherited = parents.iter().map(|parent| match self.verdict_by_moves(*parent) {
             Some(_) => verdicts[*parent].really_changes.max(ReallyChanges::Unknown),
             None => verdicts[*parent].really_changes,
         });
         let mut really_changes = inherited.fold(*own_verdict, Ord::max);
 
-        // `dependsOn` and links inferred from text do not prove where an unknown value comes from, so they cannot clear a change.
+        // `dependsOn` and links inferred from text do not prove where an unknown value comes from. With such
+        // links, the verdict is `Unknown` at best, even if no parent really changes.
         let change = &self.changes()[index];
         let is_inferred = change.tool.diffs_on_apply && change.has_elided_values();
         if !parents.is_empty() && (is_inferred || change.tool.references == ReferenceDetail::Resource) {
@@ -175,9 +178,11 @@ impl ReviewedPlan {
             _ if is_read => ReallyChanges::Unknown,
             Some(ReallyChanges::Yes) => ReallyChanges::Yes,
             _ if change.has_unseen_changes() || self.analysis(index).has_weak_cause => ReallyChanges::Unknown,
-            // An unknown value that was taken for an output may be an input.
+            // The text mixes outputs with inputs, and an unknown value that was dropped as an output may be
+            // an input that really changes.
             _ if change.printed.listed_outputs.is_some() => ReallyChanges::Unknown,
-            // The real cause may be invisible.
+            // The text does not mark what forces the replacement, so the real cause may be hidden. Weaken
+            // `No` to `ProbablyNot`.
             Some(ReallyChanges::No) if change.has_unmarked_cause() => ReallyChanges::ProbablyNot,
             None if change.has_elided_values() => ReallyChanges::Unknown,
             verdict => verdict.unwrap_or(ReallyChanges::Yes),
@@ -271,7 +276,8 @@ impl ReviewedPlan {
                 change.values,
                 ChangeValues::Pair(SideSpans { old: Some(_), new: Some(_), elided: None, .. })
             );
-        // Without a named path, a replacement may have been requested on the command line.
+        // A replacement that names no changed path may have been requested on the command line, so do not
+        // attribute it to the provider.
         let may_be_requested = || {
             self.happens(index) != Action::Update
                 && change.changed_paths.is_none()

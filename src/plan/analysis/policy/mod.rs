@@ -88,7 +88,8 @@ fn gains<'p>(search: &RequestSearch, old: &'p Policy, new: &'p Policy) -> Vec<Ga
     }
 
     for statement in only_in(&old.denials, &new.denials) {
-        // If a statement with a hidden effect is a Deny, so is its edited self.
+        // If the text hides a statement's effect and it was a Deny, its edited version is a Deny too. So
+        // count that version among the blockers.
         let is_edited_self = |other: &&Statement| other.hides_effect && other.partial == statement.partial;
         let blockers: Vec<&Statement> =
             sure_denials().chain(new.denials.iter().filter(is_edited_self)).collect();

@@ -134,7 +134,7 @@ impl Pattern {
     pub fn contains(&self, inner: &Pattern) -> (bool, usize) {
         let (outer, inner) = (&self.tokens[..], &inner.tokens[..]);
         let (mut at, mut index, mut steps) = (0, 0, 0);
-        // The last `*`, and the end of the text that it has taken.
+        // For backtracking: the position of the last `*` in `outer`, and where its match in `inner` ends.
         let mut star: Option<(usize, usize)> = None;
 
         while index < inner.len() {

@@ -275,7 +275,8 @@ impl Reader<'_> {
     fn read_member(&mut self, statement: Cursor, name: &str, dimension: Dimension) -> Option<Test> {
         let negated = statement.get(&format!("Not{name}"));
         let Some(value) = statement.get(name).or(negated) else {
-            // A statement without a principal or a resource has that of its holder.
+            // A statement without a principal or a resource applies to whatever holds the policy, so use a
+            // placeholder for that. If the statement has hidden members, this may be one of them.
             return (!statement.has(HIDDEN))
                 .then(|| Test::new(dimension, vec![Pattern::literal("(holder)")]));
         };
@@ -412,8 +413,9 @@ fn lowercase(pattern: &mut Pattern) {
 
 /// The test for a `String…`, `Arn…`, `IpAddress`, `Bool` or `Null` operator, without its key.
 fn evaluated_condition(operator: &str, key: &str, values: &[Pattern]) -> Option<Test> {
-    // One matching value of a list passes, so single values are examples enough. Another operator may match another value of that
-    // list, so each has a dimension of its own.
+    // `ForAnyValue:` passes if one value of the request's list matches, so evaluate it as the plain operator.
+    // Another operator may match another value of that list, so add the operator to the key, which gives each
+    // its own dimension.
     if let Some(single @ ("StringEquals" | "StringLike" | "ArnEquals" | "ArnLike")) =
         operator.strip_prefix("ForAnyValue:")
     {

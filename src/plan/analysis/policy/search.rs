@@ -89,7 +89,7 @@ impl<'p> RequestSearch<'p> {
             return false;
         }
 
-        // Two values of one policy are taken to differ.
+        // If one policy lists both patterns, such as `${A.Arn}` and `${B.Arn}`, assume that they differ.
         let has_both =
             |policy: &&Policy| policy.patterns.contains(pattern) && policy.patterns.contains(example);
         !self.policies.iter().any(has_both) && may_overlap(&pattern.tokens, &example.as_value())
@@ -115,7 +115,8 @@ impl<'p> RequestSearch<'p> {
             return if self.may_list(test, example) { Truth::Maybe } else { Truth::No };
         }
 
-        // An exception that lies inside the example is an example of its own.
+        // In a negated test, an exception that may overlap the example makes the answer `Maybe`. Ignore one
+        // that lies wholly inside the example: the search tries it as a separate example.
         let cuts = |exception: &Pattern| {
             let may_meet = may_overlap(&exception.tokens, &example.tokens)
                 || exception.may_include_principal(example)
@@ -197,7 +198,8 @@ impl<'d> Descent<'d> {
                 return Truth::Yes;
             }
 
-            // Another kind of test on the same key may imply this one.
+            // If a wanted statement has another kind of test on the same condition key, that test may imply
+            // this one, so answer at least `Maybe`.
             let replaces = |own: &&Test| {
                 own.key.is_some()
                     && own.key == test.key
