@@ -209,7 +209,8 @@ fn has_new_value(constant: &str, edit: &OwnEdit) -> bool {
         let has_gain = edit.words.as_ref().is_some_and(|[_, gained]| has_words(text, gained));
         return (has_gain || text == new) && is_gained(text);
     }
-    // A single digit occurs by coincidence, and so does a number in an IP address.
+    // A number matches only if it has more than one character, and the edit does not replace words, as in an
+    // IP address. Otherwise it may occur by coincidence.
     if is_number(constant) {
         return constant.len() > 1 && edit.words.is_none() && is_gained(constant);
     }

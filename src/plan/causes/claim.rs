@@ -141,7 +141,7 @@ fn combined(claims: &[&Claim]) -> PlanCause {
             cause.forces.extend(&claimed.forces);
             cause.creates.extend(&claimed.creates);
         }
-        // A key only follows the value that it derives from.
+        // If a `for_each` key changes as a result of another edit, name only that edit's sources.
         if claimed.kind == PlanCauseKind::Key && cause.kind != PlanCauseKind::Key {
             continue;
         }

@@ -48,7 +48,8 @@ impl Deferrals {
 
         let mut by_key = BTreeMap::new();
         for at in reads {
-            // Another resource supplies an unknown argument, and is the cause.
+            // Skip a read whose cascade starts at a resource that is not a data source. That resource
+            // supplies an unknown argument, and is the cause.
             let root = stack.plan.roots[stack.order[at]];
             if stack.plan.happens(root) != Action::Read {
                 continue;
@@ -78,7 +79,8 @@ impl Deferrals {
     fn index_reads(&mut self, stack: &StackChanges) {
         for (number, cause) in (0..).map(DeferralNumber).zip(&self.all) {
             let reads = || cause.reads.iter().map(|at| stack.change(StackPosition(*at)));
-            // Data sources with unknown arguments wait in any case.
+            // If none of these data sources waits for a dependency, they have unknown arguments, and wait in
+            // any case. Do not attribute other changes to such a deferral.
             if !reads().any(is_read_late) {
                 continue;
             }
@@ -106,7 +108,8 @@ impl Deferrals {
     ) -> Option<DeferralLink> {
         if let Some(address) = &reason.of {
             let number = *self.by_read.get(address)?;
-            // A local value hides why an argument of the data source is unknown.
+            // If the data source waits for an unknown argument instead of a dependency, mark the link as
+            // inferred: a local value hides why that argument is unknown.
             return Some(DeferralLink {
                 number,
                 is_inferred: !is_read_late(stack.change(stack.find(address)?)),
@@ -124,13 +127,15 @@ impl Deferrals {
             Some(written) if written.properties.contains(&property) => {
                 change.open_references.contains(&property)
             }
-            // The configuration omits dynamic blocks.
+            // The plan's configuration omits dynamic blocks, so a forcing value nested in a property that it
+            // lacks may still refer to the data source.
             Some(_) => attribute.difference.forces_replace && attribute.path().0.len() > 1,
             None => attribute.difference.forces_replace || stack.action(at) == Action::Update,
         };
 
         let mut around = modules(&change.address);
         // Without the configuration, nothing suggests that a module is given the root module's data sources.
+        // So for a resource inside a module, leave the root module out.
         if change.written.is_none() && around.len() > 1 {
             around.remove(0);
         }
@@ -153,7 +158,8 @@ impl Deferrals {
             for DeferralLink { number, is_inferred } in links_of(at) {
                 let mut claim = Claim::new(at, PlanCauseKind::DeferredRead);
                 let cause = &self.all[number.0];
-                // The first claim leads its cause, so it alone needs the lists.
+                // Copy the whole cause, with its lists, only into its first claim. Merging takes them from
+                // there.
                 if !is_described[number.0] {
                     is_described[number.0] = true;
                     claim.cause = PlanCause { forces: claim.cause.forces, ..cause.clone() };
@@ -186,7 +192,8 @@ impl Deferral {
     fn of(read: &ResourceChange, changing: &PositionIndex) -> Option<Deferral> {
         let argument = |block: &str| EditSource::new(EditSourceKind::Argument, block, "depends_on");
         let Some(written) = &read.written else {
-            // Plan text does not show `depends_on`. The outermost module call is its likeliest place.
+            // Plan text does not show `depends_on`, so name its likeliest place: the outermost module call,
+            // or else the data source itself.
             let block = modules(&read.name).into_iter().nth(1).unwrap_or_else(|| read.name.clone());
             return Some(Deferral::new(vec![argument(&block)], Vec::new()));
         };

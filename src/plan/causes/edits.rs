@@ -64,13 +64,13 @@ impl OwnEdit {
         documents: &Documents,
         attribute: &CausalAttribute,
     ) -> Option<OwnEdit> {
-        // A three-way change has no documents.
+        // Skip a three-way change: it has no site, and its values are not in `documents`.
         attribute.difference.site?;
 
         let kind = attribute.difference.kind;
         let old_node = if kind == ChangeKind::Add { None } else { attribute.path().find(&documents.old) };
         let new_node = if kind == ChangeKind::Delete { None } else { attribute.path().find(&documents.new) };
-        // A path that selects a list element by its key has no position.
+        // `find` cannot follow a path that selects a list element by its key, so neither side may be found.
         if old_node.is_none() && new_node.is_none() {
             return None;
         }

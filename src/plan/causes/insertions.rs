@@ -43,7 +43,8 @@ fn gets_inserted_value(stack: &StackChanges, at: StackPosition, cause: &PlanCaus
 fn shifts_unchanged_to(stack: &StackChanges, at: StackPosition) -> Option<StackPosition> {
     let to = destination(stack, at)?;
     let is_unchanged = stack.plan.moves().verdict(stack.order[at]) == Some(ReallyChanges::ProbablyNot);
-    // Plan text hides the values that the new element shares with the next. Only the created resource shows them.
+    // In plan text, do not list a shift into a created resource as unchanged. Text hides the values that the
+    // inserted element shares with the next one, and only that creation shows them.
     let is_shown_whole = stack.action(to) == Action::Create && stack.change(at).has_elided_values();
 
     (is_unchanged && !is_shown_whole).then_some(to)

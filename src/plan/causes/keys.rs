@@ -81,7 +81,7 @@ pub fn claims(stack: &StackChanges, links: &mut [Links]) -> Vec<Claim> {
         }
     }
 
-    // A change that one block shows also holds for the other blocks with both keys.
+    // If one block shows that key "a" became "b", apply that to every block that loses "a" and gains "b".
     let mut by_old_key = BTreeMap::new();
     by_old_key.extend(changes.iter().map(|change| (change.old, change)));
 
@@ -184,7 +184,7 @@ fn claim(stack: &StackChanges, change: &KeyChange, at: StackPosition, created: S
     claim.words = Some(words);
     claim.cause.sources.extend(key_source(stack.change(created), &block, change.new));
     claim.cause.sources.push(EditSource::new(EditSourceKind::Argument, &block, "for_each"));
-    // An address has its keys as quoted strings already.
+    // The keys come from addresses, where they are already escaped, so only add the quotes.
     claim.cause.old = Some(format!("\"{}\"", change.old));
     claim.cause.new = Some(format!("\"{}\"", change.new));
     claim.cause.creates.push(created.0);

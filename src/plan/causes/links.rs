@@ -34,7 +34,7 @@ impl Links {
         let plan = stack.plan;
         let index = stack.order[at];
         let mut reasons = plan.because(index);
-        // A replaced provider replaces its resources, whatever else changes.
+        // A replaced provider replaces its resources whatever else changes, so ignore their other reasons.
         if reasons.first().is_some_and(|first| first.event == Some(Event::Provider))
             && plan.roots[index] != index
         {
@@ -61,7 +61,8 @@ impl Links {
             }
         }
 
-        // An instance that only follows a shifted one is its dependent.
+        // If a shifted instance has parents and no reason of its own, treat it as their dependent, not as
+        // part of the shift.
         links.is_shifted &= links.has_own || links.parents.is_empty();
         links.has_own |= links.is_shifted || reasons.is_empty();
         links
@@ -100,7 +101,8 @@ fn parents(
 
     let Some(root) = stack.find(address) else { return Vec::new() };
     let root = predecessor(stack, at, root, attribute).unwrap_or(root);
-    // Updating that resource first may cancel the replacement, which is advice for this one.
+    // If the replacement only awaits an update's unknown outputs, give it no parent. It then stays a cause of
+    // its own, with the advice that updating first may cancel it.
     let is_awaited = stack.action(root) == Action::Update && plan.awaited_update(index).is_some();
     if root == at || !is_change(stack.action(root)) || is_awaited {
         return Vec::new();

@@ -73,7 +73,8 @@ fn link_deleted_dependents(
 
 /// The changing instances of each resource that may be created from a list.
 fn changed_instances(stack: &StackChanges, links: &[Links]) -> PositionIndex {
-    // Keys that contain an index shift too, which only their moves show.
+    // A `for_each` key that contains an index can shift too. Its address does not show that, so also include
+    // each resource with an instance that is known to be shifted.
     let mut shifted = BTreeSet::new();
     shifted.extend(
         stack.positions().filter(|at| links[*at].is_shifted).map(|at| stack.change(at).name.as_str()),
@@ -97,7 +98,7 @@ fn deleted_members_used_by(
 ) -> Vec<StackPosition> {
     let owners = stack.plan.held_ids(stack.order[at]).iter().filter_map(|held| stack.position(held.owner));
 
-    // An instance can also refer to the one with its own index by name.
+    // Also follow references in the configuration, assuming that `a[2]` uses `b[2]`.
     let change = stack.change(at);
     let index = change.address.strip_prefix(&change.name).unwrap_or_default();
     let referenced =
@@ -128,7 +129,7 @@ fn list<'e>(
         return None;
     }
 
-    // `side` has the inserted or removed element.
+    // `side` is the side that has the extra element: new for an insertion, old for a removal.
     let (kind, side) = match created.len().cmp(&deleted.len()) {
         std::cmp::Ordering::Greater => (PlanCauseKind::Insertion, Some(NEW)),
         std::cmp::Ordering::Less => (PlanCauseKind::Removal, Some(OLD)),

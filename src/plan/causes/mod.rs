@@ -128,7 +128,8 @@ impl StackChanges<'_> {
             reasons[edit.resource].push(edit.digest());
             is_covered[edit.resource] &= !edit.is_separate.get();
         }
-        // Removing a block, or its `count` or `for_each`, deletes all its instances.
+        // Removing a block, or its `count` or `for_each`, deletes all its instances. Give them the same
+        // reason, so that they share one cause.
         for at in self.with_action(Action::Delete) {
             let event = self.plan.because(self.order[at]).first().and_then(|because| because.event);
             if let Some(event @ (Event::Removed | Event::Repetition)) = event {

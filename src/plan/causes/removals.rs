@@ -54,13 +54,14 @@ fn removed_module(
     let mut gone =
         modules(&change.address).into_iter().enumerate().filter(|(_, module)| !remaining.contains(module));
 
-    // Text and partial plans omit unchanged resources, so an outer module may only seem empty.
+    // Text and partial plans omit unchanged resources, so an outer module may only seem empty. There, take
+    // the innermost module, and only if the plan states that a module is gone.
     let found = if change.has_elided_values() || stack.plan.is_partial(change) {
         if is_stated { gone.next_back() } else { None }
     } else {
         gone.find(|(depth, module)| {
             let is_removed_instance = is_stated && module.ends_with(']');
-            // `module.name` is two parts.
+            // Each level of modules takes two parts of an address: `module` and its name.
             let is_undeclared = change.terraform.declared_parts < 2 * depth;
             is_removed_instance || is_undeclared
         })

@@ -66,14 +66,16 @@ fn claim(
     let mut claim = Claim::new(at, PlanCauseKind::Rename);
     let key = first_moved(stack, at);
 
-    // Addresses inside a downloaded module follow from its version and inputs.
+    // If the rename is inside a downloaded module, name the module as the source: its addresses follow from
+    // its version and inputs.
     let external = after.written.as_ref().and_then(|written| written.external_module.as_ref());
     if let Some(module) = external.filter(|module| without_instances(&old).starts_with(&format!("{module}.")))
     {
         claim.cause.sources.push(EditSource::new(EditSourceKind::Module, module, ""));
     }
 
-    // If an instance key only follows that of the resource that it refers to, the other claims describe the cause.
+    // If only the instance key changes, along with that of a resource that this one refers to, demote this
+    // claim, so that the other resource's rename describes the cause.
     let mut owners =
         stack.plan.held_ids(stack.order[at]).iter().filter_map(|held| stack.position(held.owner));
     let is_rekeyed = before.name == after.name && old == before.address;
@@ -85,7 +87,8 @@ fn claim(
         claim.cause.sources.clear();
     }
 
-    // A module that only loses some resources is not renamed.
+    // If the old module remains and only loses some resources, it is not renamed, so show the resource's
+    // whole addresses instead of the module's.
     if old != before.address && remaining.has(&old, &new, before) {
         if claim.cause.sources.is_empty() {
             claim.cause.sources.push(EditSource::new(EditSourceKind::Module, &without_instances(&old), ""));

@@ -49,7 +49,8 @@ impl ValueEvidence {
             all.iter().any(|(other, same)| other != usage && same == words)
         };
         let is_consistent = all.iter().all(|(usage, _)| *usage == all[0].0) || all.iter().any(is_shared);
-        // An argument can be unused, or its attribute ignored, so several changed ones outweigh it.
+        // A usage that stays the same suggests that the value did too. But an argument can be unused, or its
+        // attribute ignored, so accept the value if at least two usages changed, and they are the majority.
         (self.is_implicated || self.usages.len() > 1)
             && (unchanged == 0 || self.usages.len() > unchanged.max(1))
             && is_consistent
@@ -150,7 +151,8 @@ fn add_evidence(
         return;
     };
 
-    // Arguments that only pass on other resources' attributes do not hold the list.
+    // For an edit of a list, count only the origins with a value or a constant. An argument that only passes
+    // on another resource's attribute cannot hold the list.
     let holders = origins.iter().filter(|origin| origin.value.is_some() || origin.constant.is_some());
     let is_only_list_holder = edit_of == EditOf::List && holders.count() == 1;
     let is_only_origin = origins.len() == 1;
@@ -163,7 +165,8 @@ fn add_evidence(
         let usage = usage_of(origin, change, &edit.path.first_name());
         let is_new_usage = evidence.usages.insert(usage.clone());
 
-        // `is_changed` checks that the usages of an unconfirmed value replace the same words.
+        // If the value is not confirmed, record the replaced words, so that `is_changed` can check that its
+        // usages agree on them.
         let needs_check = !is_confirmed && (is_only_origin || value.kind == EditSourceKind::Module);
         if is_new_usage
             && needs_check

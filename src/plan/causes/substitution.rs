@@ -11,7 +11,8 @@ const MAX_WORDS_LENGTH: usize = 80;
 pub fn replaced_words(cause: &PlanCause) -> Option<[String; 2]> {
     let [old, new] = [&cause.old, &cause.new].map(|json| json.as_ref()?.strip_prefix('"')?.strip_suffix('"'));
     let (old, new) = (old?, new?);
-    // Without a path, the values may be words already, such as the start of an IP address.
+    // A cause without a path may already hold just the replaced words, such as the start of an IP address.
+    // Use them as they are if `substitution` finds none.
     let is_words = cause.path.is_none() && old != new && old.len().max(new.len()) <= MAX_WORDS_LENGTH;
     let words = substitution(old, new).or_else(|| is_words.then(|| [old, new].map(str::to_owned)))?;
     words.iter().all(|text| !text.contains('\\')).then(|| words.map(|text| format!("\"{text}\"")))
@@ -31,13 +32,14 @@ pub fn substitution(old: &str, new: &str) -> Option<[String; 2]> {
 
     let is_whole =
         |text: &String| text.starts_with(char::is_alphanumeric) && text.ends_with(char::is_alphanumeric);
-    // Added text takes a neighboring word: `shop` becomes `shop-v2`.
+    // Widen the result until both sides start and end with a word. If `-v2` is added to `shop`, this gives
+    // `["shop", "shop-v2"]` instead of `["", "-v2"]`.
     while !middle(start, end).iter().all(is_whole) && start + end > 0 {
         let starts_badly = middle(start, end).iter().any(|text| !text.starts_with(char::is_alphanumeric));
         if start > 0 && (starts_badly || end == 0) { start -= 1 } else { end -= 1 }
     }
 
-    // A part of an IP address takes the parts before it.
+    // In an IP address, include the parts before the changed one: `10.0` to `10.1`, not `0` to `1`.
     let is_address =
         old.len() >= 7 && old[..7].concat().split('.').filter(|part| is_number(part)).count() == 4;
     if is_address {
@@ -76,7 +78,8 @@ pub fn without_neighbor([old, new]: &[String; 2]) -> [String; 2] {
 
 /// The numbers of tokens before and after the replaced ones. `old` and `new` must differ.
 fn tokens_around_change(old: &[&str], new: &[&str]) -> (usize, usize) {
-    // One word may be replaced several times.
+    // If the same word is replaced throughout, as in `dev-db-dev` to `prod-db-prod`, use its first
+    // occurrence.
     let mut differing = old.iter().zip(new).enumerate().filter(|(_, (old, new))| old != new);
     if old.len() == new.len()
         && let Some((position, first)) = differing.next()

@@ -86,7 +86,8 @@ pub fn claims(stack: &StackChanges, edits: &[OwnEdit], lists: &[List]) -> Vec<Cl
     }
 
     for (TracedEdit { edit, traced, reach }, key) in traced.iter().zip(keys) {
-        // Another notation may come from the provider. It is one cause only if several resources take it from one source.
+        // An equivalent value in another notation may come from the provider, not from an edit. Skip it,
+        // unless several edits have the same sources and replace the same words.
         if edit.is_respelled
             && respelled_counts.get(&(&traced.sources, &edit.words)).is_none_or(|count| *count < 2)
         {
@@ -116,7 +117,7 @@ fn list_claim(stack: &StackChanges, list: &List, at: StackPosition, traced: Opti
     }
     let Some(TracedEdit { edit, traced, reach }) = traced else { return claim };
     add_sources(&mut claim, traced, "");
-    // Each member would repeat a long key.
+    // The key that merges lists with the same elements is long, so add it to the first member only.
     if at == list.members[0] && *reach == Reach::Stack {
         claim.keys.extend(list.key.clone());
     }
@@ -133,7 +134,8 @@ fn list_claim(stack: &StackChanges, list: &List, at: StackPosition, traced: Opti
 
 fn value_claim(stack: &StackChanges, edit: &OwnEdit, traced: &Traced, words: Option<ClaimKey>) -> Claim {
     let mut claim = Claim::new(edit.resource, PlanCauseKind::Substitution);
-    // Entries of one map are separate edits, unless they change alike.
+    // If the source is a map with an entry per instance, key the claim by its entry, so that each entry is a
+    // separate cause. `SourceChange` below still merges entries that change in the same way.
     let entry = if traced.is_per_instance { entry_key(&stack.change(edit.resource).address) } else { "" };
     add_sources(&mut claim, traced, entry);
     if !traced.sources.is_empty() {
