@@ -55,7 +55,8 @@ impl ReviewedPlan {
             return None;
         }
 
-        // A report adds the removed inputs to the state. `diff` does not get them, but their masks apply.
+        // A report adds the removed inputs to the state, but `diff` does not get them. So review the resource
+        // again without them, and apply the masks of both reviews.
         let reported = self.resource(id)?;
         let values = ChangeValues::Pair(SideSpans { removed_inputs: Vec::new(), ..sides.clone() });
         let stored = ResourceChange { values, ..change.clone() };
@@ -130,7 +131,8 @@ impl Masks {
                 if value.is_in(whole) {
                     self.starts.insert(value.span().start);
                 } else {
-                    // A rule has decoded a string somewhere in this property.
+                    // The value is inside a string that a rule decoded, so it has no position in the
+                    // document. Mask the whole property.
                     self.paths.insert(Path(vec![Step::Key(context.property())]).to_string());
                 }
             }
@@ -147,7 +149,8 @@ impl Masks {
             let inputs = input.map(|input| children(Cursor::at(new, input))).unwrap_or_default();
             for (step, child) in children(Cursor::at(old, stored)) {
                 let (value, input) = (Cursor::at(old, child), inputs.get(&step).copied());
-                // Another value of the input may be a placeholder for the response.
+                // Do not mask an output that only repeats its input. An input with another value does not
+                // exempt it: that may be a placeholder, such as `""`, for the response.
                 let is_input = input
                     .map(|input| new.raw(input))
                     .is_some_and(|json| json == value.json() || is_lossless_mismatch(value.json(), json));

@@ -100,7 +100,8 @@ impl ReviewedPlan {
         let has_permission = neighbors
             .clone()
             .any(|(_, other)| routine.is_shared_by(&other.r#type) && may_refer_to(other, change));
-        // A list has no outputs.
+        // If the reader does not know, assume an export when an output of the stack becomes unknown, or when
+        // the input is a tool's own list of resources, which shows no outputs.
         let may_be_exported = change.cloudformation.may_be_exported.unwrap_or_else(|| {
             change.tool.lists_own_resources
                 || neighbors

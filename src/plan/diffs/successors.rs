@@ -36,7 +36,8 @@ impl ReviewedPlan {
 
         let reviewed = self.inputs.review_change(&change, &DependencyEffects::default()).ok()?;
 
-        // Plan text omits other attributes of each instance, and another type has other attributes.
+        // Drop a top-level attribute that only one side has, if that proves no edit: plan text hides
+        // different attributes of each instance, and another resource type has different attributes.
         let is_excerpt = old.has_elided_values() && old.stated_action() != Some(Action::Delete);
         let mut differences = reviewed.assess_differences();
         differences.retain(|difference| {
@@ -49,7 +50,8 @@ impl ReviewedPlan {
             !(is_attribute && is_incomparable)
         });
 
-        // A reference to another new object is unknown, but a document may have been edited too. So may any argument of a swap.
+        // Most unknown values only refer to another new object, so they count as computed. Still show one in
+        // place of a JSON document or in an argument of a swap, since either may have been edited.
         let is_swap = match paired {
             Some(paired) => paired.relation == CounterpartRelation::Swap,
             None => self.is_other_instance(index, successor),
@@ -165,7 +167,7 @@ fn as_update(old: &ResourceChange, new: &ResourceChange) -> Option<ResourceChang
         stated: Some(Stated::of(Action::Update)),
         replace_paths: Vec::new(),
         changed_paths: None,
-        // The marks of one resource do not know the indexes of the other.
+        // A secret may have another list index in the other resource, so mask every index.
         secrets: old.secrets.iter().chain(&new.secrets).map(Path::with_wildcards).collect(),
         pulumi: PulumiDetails {
             undisplayed_paths: [&old.pulumi.undisplayed_paths[..], &new.pulumi.undisplayed_paths].concat(),
@@ -193,7 +195,8 @@ fn is_read_only(row: &DiffRow, reviewed: &ReviewedResource) -> bool {
 fn is_generated(row: &DiffRow, old: &ResourceChange, new: &ResourceChange) -> bool {
     let text = row.old.as_ref().and_then(|value| value.text.as_deref()).map(|json| json.trim_matches('"'));
     let is_construct_path = text.is_some() && text == old.cloudformation.construct_path.as_deref();
-    // An address that is updated in place still shows the identifier of the object that it holds now.
+    // If the successor is updated in place, its planned ID is that of the object now at its address, so a
+    // different ID is no edit.
     let is_occupied = new.stated_action() == Some(Action::Update);
     let is_identifier = ATTRIBUTES.identities.contains(&row.path) && (row.new.is_none() || is_occupied);
     is_construct_path || is_identifier

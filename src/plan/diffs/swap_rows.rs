@@ -18,7 +18,8 @@ pub fn complete_swap(
         .map(|each| (&*each.path, each))
         .gather();
 
-    // An old value stays visible even if the new one is unknown. An ID may only repeat the name.
+    // Do not hide a row as computed if the old object had a value set there, even if the new one is unknown.
+    // The exception is an `id` that only repeats another value, such as the name.
     let repeats_name = |each: &AttributeValue| {
         each.path == "id"
             && printed.values().any(|other| other.path != "id" && other.value.text == each.value.text)

@@ -49,7 +49,8 @@ pub fn find_swaps(plan: &ReviewedPlan, is_paired: &dyn Fn(ChangeId) -> bool) -> 
         return Vec::new();
     }
 
-    // An edit such as a rename or a removed module already arranges its resources.
+    // Leave out the resources that belong to an edit, such as a rename or a removed module. The report
+    // already groups them under that edit.
     let edits = plan.causes().iter().filter(|cause| cause.kind != PlanCauseKind::Resource);
     let in_edit: BTreeSet<ChangeId> = edits
         .flat_map(|cause| cause.forces.iter().chain(&cause.creates))
@@ -60,7 +61,8 @@ pub fn find_swaps(plan: &ReviewedPlan, is_paired: &dyn Fn(ChangeId) -> bool) -> 
         created.retain(|index| !in_edit.contains(index));
     }
 
-    // A report names a counterpart by its address, which damaged text can give to two resources.
+    // Damaged text can give two resources one address. Drop such a pair, because a report names a counterpart
+    // by its address.
     let has_two_addresses = |pair: &[ChangeId; 2]| {
         let [old, new] = pair.map(|index| &plan.changes()[index].address);
         old != new
@@ -152,7 +154,7 @@ fn candidate(plan: &ReviewedPlan, index: ChangeId) -> SwapCandidate {
 }
 
 fn words_of(values: Vec<AttributeValue>, is_destroyed: bool) -> Words {
-    // State records defaults, which a creation lists as set.
+    // A created resource lists its defaults as set, so include the destroyed one's defaults to match them.
     let is_compared = |each: &AttributeValue| {
         each.origin == AttributeOrigin::Set || (is_destroyed && each.origin == AttributeOrigin::Default)
     };

@@ -105,7 +105,8 @@ fn are_equal(reviewed: &ReviewedResource, path: &Path, old: &AttributeValue, new
         return json::are_same(old.as_bytes(), new.as_bytes());
     }
 
-    // A masked value is compared in its documents, because a rule may ignore its difference.
+    // A masked value has no text, so compare the raw JSON. The lack of a reported difference would not prove
+    // equality, because a rule may ignore one.
     let documents = [&reviewed.documents.old, &reviewed.documents.new];
     let [Some(old), Some(new)] = documents.map(|document| Some(document.raw(path.find(document)?))) else {
         return false;
