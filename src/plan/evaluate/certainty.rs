@@ -28,8 +28,9 @@ pub fn certainty(
         return Certainty::Definite;
     }
 
-    // Pulumi diffs again once unknown values are known. Terraform replaces without waiting for them, but skips an update that turns
-    // out to be a no-op.
+    // Decide whether unknown values may still cancel the action. Pulumi diffs again once they are known, so
+    // it may skip an update or a replacement. Terraform replaces without waiting for them, but skips an
+    // update that turns out to be a no-op.
     let may_be_skipped = if change.tool.diffs_on_apply {
         matches!(action, Action::Update | Action::Replace)
             && !decision.is_some_and(|decision| has_known_reason(change, decision))
@@ -57,7 +58,8 @@ fn has_known_reason(change: &ResourceChange, decision: &ResourceDecision) -> boo
         awaits_value |= is_unknown && !is_identity(&path);
     }
 
-    // Text also prints outputs. An ID that becomes unknown is a result of the action.
+    // Text also prints outputs. If its only unknown values are IDs, they are results of the action, so the
+    // action stands.
     change.has_elided_values() && !awaits_value
 }
 

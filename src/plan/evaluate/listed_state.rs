@@ -66,7 +66,8 @@ fn baseline<'d>(values: [Option<SideValue<'d>>; 3], listed: &[Listed], depth: u3
     let [stored, before, after] = values.map(|value| value.map(SideValue::raw));
     let are = |kind| [state, new].iter().all(|value| value.is_some_and(|value| value.is(kind)));
     if listed.is_empty() && depth > 0 {
-        // The indexes of an edited list may not apply to the state.
+        // Where the provider lists no difference, use the old input if it is unedited, or if the state lacks
+        // the value. Also use it for an edited list, whose indexes may not match those of the state.
         let is_other_list = are(NodeKind::List) && stored != after;
         if before == after || stored.is_none() || is_other_list {
             return before.map(Cow::Borrowed);
@@ -78,7 +79,7 @@ fn baseline<'d>(values: [Option<SideValue<'d>>; 3], listed: &[Listed], depth: u3
         return of_maps(values, listed, depth);
     }
     let is_by_element = can_descend && can_descend_old && are(NodeKind::List) && !listed.is_empty();
-    // The state may hold a secret input in plain text.
+    // The state may hold a secret input in plain text, so for an edited secret use the marked old input.
     let was_marked =
         before != after && old.is_some_and(|old| !old.document.marks_within(old.node).is_empty());
     let whole = if was_marked { before } else { stored };
@@ -92,7 +93,7 @@ fn of_maps<'d>(values: [Option<SideValue<'d>>; 3], listed: &[Listed], depth: u32
     for key in state.keys().chain(old.keys().filter(|key| !state.contains_key(*key))) {
         let values = sides.each_ref().map(|side| side.get(key).copied());
         let stored = values[0].map(|value| Cow::Borrowed(value.raw()));
-        // Outputs are never compared, and other stages need them.
+        // Keep a top-level output as the state has it: it is never compared, and later stages need it.
         let is_output = depth == 0 && !old.contains_key(key) && !new.contains_key(key);
         let listed = below.get(&Step::Key(key.clone())).map_or(&[][..], Vec::as_slice);
         let value = if is_output { stored.clone() } else { baseline(values, listed, depth + 1) };

@@ -36,7 +36,8 @@ fn may_have_secrets(plan: &Plan, sides: &SideSpans, facts: &TypeFacts, limits: L
     if !facts.root.has_secrets {
         return false;
     }
-    // With a state or elided values, the compared documents are not just the text of the sides.
+    // With a state or elided values, the compared documents differ from the text of the sides. Scanning that
+    // text is then not enough, so assume that there are secrets.
     let SideSpans { new: Some(new), state: None, state_diff: None, elided: None, .. } = *sides else {
         return true;
     };

@@ -112,7 +112,8 @@ pub fn decide(
     effects: &DependencyEffects,
     secret_texts: &Rc<SecretTexts>,
 ) -> Result<ReviewedResource, Problem> {
-    // The other options are for single resources: a plan-wide `ignore_changes` would hide planned actions.
+    // Take only `reveal` and `limits` from the caller. Its other options are meant for a single resource: a
+    // plan-wide `ignore_changes`, for example, would hide planned actions.
     let options = Options {
         r#type: Some(change.r#type.clone()),
         old_is: Some(change.old_is()),
@@ -124,7 +125,7 @@ pub fn decide(
     };
     let mut documents = documents(plan, change, limits(options.limits))?;
     if let (Some(gaps), Some(facts)) = (&mut documents.gaps, &type_facts) {
-        // A block that can occur only once has no hidden siblings.
+        // A block that can occur only once has no hidden siblings, so its index is known after all.
         Rc::make_mut(gaps).unindexed_lists.retain(|list| !facts.is_single(list));
     }
     let plan_metadata =
@@ -166,12 +167,14 @@ fn plan_metadata(
     type_facts: Option<&TypeFacts>,
     effects: &DependencyEffects,
 ) -> PlanMetadata {
-    // In a three-way plan, a resource's action is derived from those of its changes.
+    // In a three-way plan, a resource's action is derived from those of its changes, so do not pass it on as
+    // a stated action.
     let is_sum = matches!(&change.values, ChangeValues::Changes(changes) if !changes.is_empty())
         && !change.has_unknown_reason;
     let sensitive =
         type_facts.iter().flat_map(|facts| facts.sensitive_paths(&[&documents.old, &documents.new]));
-    // A rule such as `keyed` can pair a marked element with any other.
+    // A rule such as `keyed` can pair a secret list element with one at any other index. With such a rule,
+    // widen each secret's path to all indexes.
     let is_rematched = rules.rules().iter().any(|rule| rule.words.iter().any(Term::is_of_containers));
     let widens_marks = change.terraform.secrets_follow_moves && is_rematched;
     let marked =
@@ -279,12 +282,14 @@ pub fn documents(plan: &Plan, change: &ResourceChange, limits: Limits) -> Result
 
     let needs_state = !sides.is_state && !sides.state_paths.is_empty();
     let state = if needs_state { read(sides.state)? } else { None };
-    // Without old inputs, nothing counts as edited.
+    // If the old side is the state itself, there are no old inputs. Use the new inputs in their place, so
+    // that nothing counts as edited.
     let inputs_span = if sides.old == sides.state { sides.new } else { sides.old };
     let needs_inputs = sides.state_diff.is_some() || !sides.removed_inputs.is_empty();
     let inputs = if needs_inputs { read(inputs_span)? } else { None };
 
-    // The provider may have compared some paths with the state, and others with the old inputs.
+    // The provider may have compared some paths with the state, and others with the old inputs. Rebuild the
+    // old side to match, with the first of these three methods that applies.
     let resolved = || with_state_values(old.as_ref()?, new.as_ref()?, state.as_ref()?, sides, limits);
     let listed =
         || listed_state([old.as_ref()?, inputs.as_ref()?, new.as_ref()?], sides.state_diff.as_ref()?, limits);
@@ -334,7 +339,8 @@ fn consequences(plan: &Plan, documents: &Documents, change: &ResourceChange) -> 
     };
     let is_set = |key: &str| match &change.configured {
         Some(set) => set.contains(key),
-        // Without the configuration, assume that computed values are unknown after every change.
+        // Without the configuration, an unknown property counts as unset only if the reader says that unknown
+        // values are computed.
         None => !change.terraform.unknown_is_computed,
     };
     let members = new.members(new.root()).filter(|member| is_unknown(member.value));
@@ -353,7 +359,7 @@ fn described(
     let replaces = resource.verdict.action == Action::Replace;
     let order = change.stated.as_ref().and_then(|stated| stated.order);
     let delete_first = order == Some(ReplaceOrder::DeleteFirst);
-    // The provider's `stables` override rules.
+    // If the provider's responses list `stables`, use the latest list instead of the one from the rules.
     let answered =
         change.pulumi.calls.iter().rev().map(|call| &call.stables).find(|stables| !stables.is_empty());
 
@@ -367,7 +373,8 @@ fn described(
         replacement.reasons.extend(change.tool.retention_reason.map(str::to_owned));
     }
 
-    // A log says that an object was deleted. Two states show only that it left the state.
+    // Add the reason "deleted" only for a log, which says that the object was deleted. Two states show only
+    // that it left the state.
     let is_log = plan.is_past && plan.sides != ComparedSides::States;
     if is_log && let Some(deletion) = happens.as_mut().filter(|happens| happens.action == Action::Delete) {
         deletion.reasons.push("deleted".to_owned());

@@ -28,7 +28,8 @@ pub fn with_state_values(
         let planned = in_new.find(steps);
 
         if let Some(input) = in_old.find(steps) {
-            // If the state already has the new value, the provider must have compared inputs after all.
+            // Use the state's value, unless it equals the new one. Then the provider must have compared the
+            // inputs to find a change, so keep the old input.
             if planned.is_none_or(|planned| recorded.differs_from(new, planned)) {
                 edits.replace(input, &recorded);
             }
@@ -62,7 +63,7 @@ pub fn with_removed_inputs(
             Some(stored) if is_secret || state.kind(stored) == NodeKind::Null => {
                 edits.replace(stored, &input);
             }
-            // The provider compares this value, which may have drifted.
+            // Keep the state's value: the provider compares that one, and it may have drifted.
             Some(_) => {}
             None => edits.insert(state.root(), name, &input),
         }
@@ -98,7 +99,7 @@ struct InputEdits<'d> {
 
 impl InputEdits<'_> {
     fn replace(&mut self, input: NodeId, recorded: &RecordedValue) {
-        // The state may hold a secret input in plain text.
+        // Never replace a secret input: the state may hold it in plain text.
         if recorded.differs_from(self.old, input) && self.old.marks_within(input).is_empty() {
             self.edits.push((self.old.span(input), recorded.json().to_owned()));
         }
