@@ -46,7 +46,8 @@ impl DependencyGraph {
             return Affects::default();
         }
 
-        // A custom resource list still has the old ID where a replacement will produce a new one, so every dependent is affected.
+        // In a tool's own resource list, a dependent still shows the old ID of a replaced or deleted
+        // resource, and so looks unchanged. Count every dependent as affected.
         let is_destroyed = matches!(outcomes.verdict(index).action, Action::Replace | Action::Delete);
         let affects_all = is_destroyed && outcomes.change(index).tool.references == ReferenceDetail::Resource;
         let is_affected = |action| is_change(action) || action == Action::Create || affects_all;
@@ -85,7 +86,8 @@ impl DependencyGraph {
         while next < Some(found.len()) {
             let (from, distance) =
                 next.map_or((index, 0), |next: usize| (found[next].user, found[next].distance));
-            // A leaf has no more to follow.
+            // Past the limit, stop only at a resource that has dependents, so that a search with nothing left
+            // to follow is not reported as cut short.
             if followed > max_links && self.used_by(from).next().is_some() {
                 return (found, true);
             }

@@ -279,7 +279,8 @@ impl DependencyGraph {
 
         let followed =
             self.uses[index].iter().filter(|edge| outcomes.stated(edge.to) == Some(Action::Replace));
-        // The property may change even if its dependency does not.
+        // Even if a dependency is kept, the property that refers to it may change. So answer `Kept` only if
+        // that property is unchanged too, or the link has no property.
         let property_stays = |edge: &DependencyEdge| {
             let property = &change.dependencies[edge.dependency].property;
             property.as_ref().is_none_or(|property| unchanged.contains(property))
@@ -295,7 +296,8 @@ impl DependencyGraph {
         });
         let strongest = upstreams.min_by_key(|upstream| *upstream as u8)?;
 
-        // Unless the tool cascades silently, the plan omits the real reason, as old plans do for tainted resources.
+        // If the dependencies are kept, the replacement may still have a reason that the plan omits, as old
+        // plans omit taint. So leave it possible, unless the tool cascades without stating a reason.
         let may_have_reason = !change.tool.cascades_silently && strongest == Upstream::Kept;
         Some(if may_have_reason { Upstream::MaybeReplaced } else { strongest })
     }
@@ -343,7 +345,8 @@ impl DependencyGraph {
     ) -> Option<ChangeId> {
         let change = outcomes.change(index);
         if change.tool.references == ReferenceDetail::Resource {
-            // The input lists dependencies per resource, without the properties that use them.
+            // The input does not say which property uses which dependency, so take the first wanted property
+            // that is unknown, and look for its source among all dependencies.
             let property = change.unknown.iter().find(|property| is_wanted(property))?;
             return self.declared_source(index, property, outcomes);
         }
@@ -464,7 +467,8 @@ impl DependencyGraph {
 
     /// In a tool's own list, the source of an unknown value that is responsible for the action.
     fn listed_upstream_of(&self, index: ChangeId, outcomes: &PlanOutcomes) -> Option<ChangeId> {
-        // A string with an unknown part counts as an ordinary difference.
+        // Stop if nothing is unknown. Check the change's own list too, because `counts` treats a string with
+        // an unknown part as an ordinary difference.
         if outcomes.resources[index].resource.counts.unknown == 0 && outcomes.change(index).unknown.is_empty()
         {
             return None;

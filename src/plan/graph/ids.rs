@@ -66,7 +66,8 @@ fn owners(plan: &Plan, limits: Limits) -> BTreeMap<String, Vec<ChangeId>> {
             continue;
         }
 
-        // A bucket's versioning has the ID of the bucket that it refers to.
+        // A resource does not own an ID that it also has in an unknown, forcing argument. For example, a
+        // bucket's versioning has the ID of the bucket that it refers to, so skip that ID.
         let is_reference = |name: &String| {
             change.unknown.contains(name)
                 && change.replace_paths.iter().any(|path| path.first_name() == *name)
@@ -84,7 +85,8 @@ fn owners(plan: &Plan, limits: Limits) -> BTreeMap<String, Vec<ChangeId>> {
         }
     }
 
-    // An updated setting may have the ID of its destroyed parent.
+    // An updated setting may have the ID of its destroyed parent. If any owner of an ID is destroyed, drop
+    // the updated ones.
     let is_destroyed = |index: &ChangeId| plan.changes[*index].stated_action() != Some(Action::Update);
     for all in owners.values_mut().filter(|all| all.iter().any(is_destroyed)) {
         all.retain(is_destroyed);
@@ -99,7 +101,7 @@ fn old_strings(
     limits: Limits,
     is_wanted: &dyn Fn(&String) -> bool,
 ) -> Vec<(String, String)> {
-    // Other tools compare inputs, which have no ID.
+    // Without a planned state, the old side has only inputs, and so no ID of its own.
     if !change.tool.plans_state {
         return Vec::new();
     }
