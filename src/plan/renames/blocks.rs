@@ -10,7 +10,7 @@ use std::cell::OnceCell;
 /// Two module paths without the modules that both end with.
 pub fn differing_modules(from: &str, to: &str) -> (String, String) {
     let (from, to) = (address_parts(from), address_parts(to));
-    // `module.name` is two parts.
+    // Round down to whole modules, each of which is two parts: `module` and its name.
     let shared = shared_end(&from, &to) / 2 * 2;
     (address_of(&from[..from.len() - shared]), address_of(&to[..to.len() - shared]))
 }
@@ -139,7 +139,8 @@ impl<'o> Blocks<'o> {
         slot: ChangeId,
     ) -> Option<(AddressMove, &[ChangeId])> {
         let [old, new] = [object, slot].map(|index| &self.objects.changes()[index]);
-        // Unchanged resources that the input omits may be at either end.
+        // Move whole modules or resources only in Terraform-style configuration, and only if the input lists
+        // the unchanged resources too. An omitted one could be under either address.
         if old.tool.syntax != ConfigSyntax::Blocks
             || self.objects.inputs.plan.stacks[old.stack].omits_unchanged
         {
@@ -173,7 +174,8 @@ impl<'o> Blocks<'o> {
 
         let moves_along = |object: &ChangeId| {
             let change = &changes[*object];
-            // A resource that is configured and removed is in a module instance that is gone.
+            // A module instance is also gone if a resource directly in it is removed although still
+            // configured.
             let is_innermost = address_parts(&change.address).len() == length + 2;
             let is_instance_gone = is_instance && is_innermost && change.written.is_some();
             let is_gone = change.terraform.declared_parts < length || is_instance_gone;

@@ -54,7 +54,7 @@ impl SlotComparison {
         let has_same_schema = !successor.is_some_and(|each| each.has_other_schema);
         let is_compared = |name: &str| {
             let is_renamed = renamed().any(|(new, old)| name == new || name == old);
-            // Two schemas can be compared only in the strings that both have.
+            // If the two types have different schemas, compare only the properties that are strings in both.
             let is_string = |side: &Document| {
                 side.member(side.root(), name).is_some_and(|node| side.kind(node) == NodeKind::String)
             };
@@ -108,7 +108,8 @@ impl SlotWalk<'_> {
         let SlotWalk { object, slot, .. } = *self;
         let path = property_path(name);
         let (before, after) = (path.find(&object.documents.old), path.find(&slot.documents.new));
-        // The known values leave out what a Pulumi provider has filled in.
+        // The known values omit the defaults that a Pulumi provider filled in. Skip a property that is such a
+        // default in the slot, or that is absent there and has no known old value.
         if slot.new.get(name).is_none() && (after.is_some() || object.old.get(name).is_none()) {
             return false;
         }
@@ -131,7 +132,8 @@ impl SlotWalk<'_> {
 
         let value = slot.new.get(name);
         let is_unset = value.is_none_or(|value| value.texts.is_empty());
-        // The old values may be outputs, and an update plans the outputs of the slot's own object.
+        // The value may be the provider's, not the configuration's: an old value that the plan lacks may be
+        // an output, and an update plans the outputs of the object that is now in the slot.
         let is_provider_value = if slot.is_written(name) {
             after.is_none() && slot.change.tool.plans_state
         } else {
@@ -142,7 +144,8 @@ impl SlotWalk<'_> {
         }
 
         let is_removed = is_unset && !value.is_some_and(|value| value.has_unknown);
-        // Providers often suppress the removal of other values, which the service has reported.
+        // Compare such a value only if it is removed from a forcing, descriptive or updatable property.
+        // Providers often ignore the removal of other values, which the service reported.
         let is_tracked = self.forcing(&path) == Forcing::Always
             || ATTRIBUTES.is_descriptive(name)
             || ATTRIBUTES.is_updatable(&slot.change.r#type, name);
@@ -223,7 +226,8 @@ impl SlotWalk<'_> {
         let name = path.first_name();
         let adds_or_removes_trigger =
             ATTRIBUTES.triggers.contains(&name) && value.old.is_some() != value.new.is_some();
-        // Nothing converts an untyped value, and an empty trigger differs from none.
+        // The provider does not convert an untyped value, and an empty trigger differs from none. For these,
+        // only a top-level `null` and an absent value are equivalent.
         if ATTRIBUTES.is_untyped(&self.slot.change.r#type, &name) || adds_or_removes_trigger {
             return path.0.len() == 1
                 && [(old, value.old), (new, value.new)]
@@ -299,7 +303,8 @@ impl SlotWalk<'_> {
         let known_parts_match = new.fits(Some(&old));
         if known_parts_match && !new.has_unknown {
             if !self.is_equivalent(value, path) {
-                // The objects are still alike, so the move remains a candidate.
+                // The values differ only in form, such as `1` and `"1"` in an untyped attribute. Record that
+                // as `Maybe` at most, so that the move remains a candidate.
                 self.add_subtle(path.first_name(), self.forcing(path).min(Forcing::Maybe));
             }
             return;
@@ -308,7 +313,8 @@ impl SlotWalk<'_> {
         let facts = self.slot.facts.as_ref();
         let is_computed = facts.is_some_and(|facts| facts.is_computed(path));
         let is_unset = new.texts.is_empty() && !new.has_unknown;
-        // Unlike `null`, a written `false` or `0` overrides a default.
+        // `false` and `0` count as unset in `is_unset`. But unlike `null`, they override a default, so they
+        // are not omitted.
         let is_omitted = is_unset
             && value.new.is_none_or(|node| {
                 !matches!(value.documents.new.kind(node), NodeKind::False | NodeKind::Number)
@@ -318,7 +324,8 @@ impl SlotWalk<'_> {
         let keeps_old_value = is_omitted && (is_computed || self.is_default(path, &old));
         let is_supplied = keeps_old_value || (was_omitted && self.is_default(path, &new));
         let forcing = self.forcing(path);
-        // For an object that stays, the plan has already said what forces its replacement.
+        // Ignore a value that the provider supplies, unless the object stays at its address and the value can
+        // force replacement. For such an object, the plan's own forcing paths apply.
         if is_supplied && (self.is_moved() || forcing == Forcing::Never) {
             return;
         }

@@ -95,7 +95,8 @@ impl MoveEvidence {
             if is_identifying || is_name {
                 self.is_same_identity = Some(false);
             }
-        // An ID also has its parent's name, but not last: two grants in one resource group are distinct.
+        // A matching value proves identity only if it is a name, or ends the ID. The middle of an ID may name
+        // a parent, which distinct objects share, such as two grants in one resource group.
         } else if is_identifying && (is_name || in_identifier(|id, text| id.ends_with(text))) {
             self.is_same_identity.get_or_insert(true);
         } else {

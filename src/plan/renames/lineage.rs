@@ -63,7 +63,8 @@ impl Placement<'_, '_> {
             return Needs { slots, is_untraced: false };
         }
 
-        // A source can also supply another attribute than its identifier.
+        // Add the changing resources that the property refers to and that are not yet found by their IDs: a
+        // source can also supply another attribute.
         let changes = self.objects.changes();
         for (dependency, sources) in self.changing_sources(&unknown.property) {
             if slots.iter().flatten().any(|slot| changes[*slot].name == dependency.address) {
@@ -148,7 +149,8 @@ impl Placement<'_, '_> {
             used.address == target.change.name && selects_instance(&used.instances, &slot_keys, &target_keys)
         });
 
-        // A local value or a data source hides the references behind it.
+        // A local value or a data source hides the references behind it, so rule out a parent that has no
+        // reference only if nothing is hidden.
         let has_untraced_references = change.open_references.contains(property)
             || references().next().is_none()
             || self
@@ -193,7 +195,7 @@ impl Placement<'_, '_> {
             return match dependent_keys {
                 Some(keys) if keys == (old, new) => ParentChoice::Confirmed,
                 _ if self.selects_by_value(parent, target) => ParentChoice::Plausible,
-                // It selects by position, where another object now is.
+                // The dependent selects its parent by index, and another object now has that index.
                 _ => ParentChoice::Other,
             };
         }

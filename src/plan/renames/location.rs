@@ -11,7 +11,8 @@ pub fn is_elsewhere(object: &Object, slot: &Object) -> bool {
         if let Some(new) = slot.new.first(attribute) {
             return !new.eq_ignore_ascii_case(old);
         }
-        // A setting is JSON: the value itself, a list of allowed values, or an identifier that includes it.
+        // The slot has no location of its own, so check whether a provider setting lacks the old one. A
+        // setting is JSON: the value itself, a list of allowed values, or an identifier that includes it.
         let mut settings = location.settings.iter().filter_map(|name| slot.change.settings.get(name));
         settings.any(|json| {
             let mut words = json.split(['"', ':']);

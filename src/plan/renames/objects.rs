@@ -102,7 +102,8 @@ impl<'p> Objects<'p> {
         let stated = change.stated.as_ref()?;
         let is_imported = stated.reasons.iter().any(|reason| reason == "importing");
         let is_special = change.deposed.is_some() || change.terraform.deferred.is_some() || is_imported;
-        // Keeping an old version would not publish the change.
+        // Also exclude a deleted version of a function or an API: a move that kept it would leave the change
+        // unpublished.
         let is_special = is_special || change.next_version.is_some();
         (change.section == Section::Planned && !is_special).then_some(stated.action)
     }

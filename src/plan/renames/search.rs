@@ -317,7 +317,8 @@ impl<'o> MoveSearch<'o> {
         let conflicting = votes(Vote::Conflicts);
 
         let against = conflicting.len() + if proving.is_empty() { differing.len() } else { 0 };
-        // Instances of one module resemble each other, so any difference tells two of them apart.
+        // If the pair has different `for_each` keys, one vote against is enough, because instances of one
+        // module always resemble each other. Otherwise the votes against must at least equal those in favor.
         if against > 0 && (has_other_key(object, slot) || against >= proving.len() + agreeing.len()) {
             Siblings::Disagree
         } else if proving.iter().chain(agreeing).any(|other| *other != number) {
@@ -356,7 +357,9 @@ impl<'o> MoveSearch<'o> {
 
         let (grade, mut doubt) = evidence.grade(&placement, &around)?;
         if object.action == Action::Update || slot.action == Action::Update {
-            // Two sizes or weights that trade places are ordinary updates.
+            // If either side is an update, accept the move only if no known value differs and the slot gains
+            // a string with letters, such as a name. Two sizes or weights that trade places are ordinary
+            // updates.
             let is_word =
                 |text: &String| !slot.old.has(text) && text.contains(char::is_alphabetic) && text != "true";
             let gains_word = slot.new.iter().any(|(_, value)| value.texts.iter().any(is_word));
@@ -473,7 +476,8 @@ fn can_move(objects: &Objects, object: &Object, slot: &Object) -> bool {
             Action::Create | Action::Replace | Action::Update,
         ) => {
             let mut keys = object.keys.iter().zip(&slot.keys).filter(|(old, new)| old != new);
-            // A tainted object is replaced at any index.
+            // Do not shift an object with another reason for its action, such as taint, which would replace
+            // it at any index.
             old.name == new.name
                 && old.other_reasons.is_empty()
                 && object.keys.len() == slot.keys.len()

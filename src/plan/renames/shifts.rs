@@ -25,13 +25,13 @@ pub fn ordered_moves(objects: &Objects, matching: &Matching, members: &[ChangeId
         removed_counts: BTreeMap::new(),
     };
 
-    // A chain starts at an index that is new or whose object is removed.
+    // First order the chains. Each starts with a move into an index that is new or whose object is removed.
     let slots = members.iter().filter_map(|object| matching.slot_of(*object));
     for free in slots.filter(|slot| matching.destination[*slot].is_none()) {
         order.chain_moves(free);
     }
 
-    // The objects that remain form cycles.
+    // The remaining objects form cycles, such as two that trade places.
     for first in members {
         order.cycle_moves(*first);
     }

@@ -31,7 +31,8 @@ pub fn is_sole_similar_pair(pair: &Placement) -> bool {
         return false;
     }
 
-    // The stack's own resource is named after the project and the stack.
+    // Ignore shared words that come from the project's or the stack's name. The stack's own resource is named
+    // after both.
     let own_resource = in_stack().find(|other| other.r#type == STACK_TYPE);
     let own_name =
         own_resource.map(|stack| (stack.tool.parse_address)(&stack.address).name).unwrap_or_default();
