@@ -51,7 +51,8 @@ impl ReviewedPlan {
     /// The attributes that a resource would list if this were its action.
     pub(in crate::plan) fn values_as(&self, id: ChangeId, action: Action) -> Vec<AttributeValue> {
         let change = &self.changes()[id];
-        // The known statements of a deferred policy document are all that a plan shows of the new policy.
+        // List a deferred policy document as if it were created: its known statements are all that a plan
+        // shows of the new policy.
         let is_created =
             action == Action::Create || (action == Action::Read && change.r#type.contains("policy"));
         if change.section != Section::Planned || !(is_created || action == Action::Delete) {
@@ -107,7 +108,8 @@ impl ValueLister<'_> {
             path.0.pop();
         }
 
-        // A block without arguments, such as a firewall's `allow {}`, is a setting too.
+        // A new block without arguments, such as a firewall's `allow {}`, is a setting too. To show it, mark
+        // its first value as set, or list the block itself if it has none.
         let inside = &mut self.values[start..];
         if self.is_created
             && is_element(path)
@@ -125,7 +127,7 @@ impl ValueLister<'_> {
     fn children(&self, node: NodeId, path: &Path) -> Vec<(Step, NodeId)> {
         let (document, masking) = (self.document, &self.reviewed.explained.masking);
         let is_map = |node| pulumi_value::type_of(document, node) == ValueType::Map;
-        // A sensitive element hides only itself.
+        // If a list has a sensitive element, list the elements separately, so that only that one is masked.
         let marks_element =
             |mark: &Path| path.contains(mark) && matches!(mark.0[path.0.len()..], [Step::Index(_)]);
         let is_list = document.kind(node) == NodeKind::List
@@ -171,7 +173,7 @@ impl ValueLister<'_> {
                 AttributeOrigin::Set
             }
             ValueType::Unknown => AttributeOrigin::Computed,
-            // Any other origin would reveal something about the value.
+            // Always list a secret as set. Calling it a default, for example, would reveal its value.
             _ if value.masked == Some(MaskReason::Declared) => AttributeOrigin::Set,
             _ => self.origin(node, path),
         };
@@ -224,7 +226,7 @@ impl ValueLister<'_> {
         if (self.change.tool.is_bookkeeping)(&self.change.address, Cursor::root(self.document), path) {
             return AttributeOrigin::Bookkeeping;
         }
-        // Other tools list only the inputs.
+        // A tool that plans no state lists only inputs, so a value is set unless it only copies a source.
         if !self.change.tool.plans_state {
             return if self.only_copies_source(path) {
                 AttributeOrigin::Computed
@@ -242,7 +244,8 @@ impl ValueLister<'_> {
                 AttributeOrigin::Default
             };
         }
-        // These identify the object that is destroyed.
+        // An ID or an address identifies the object, so do not hide it as computed. The same goes for the IP
+        // address of a destroyed object.
         let is_identifier = name == "id"
             || ATTRIBUTES.is_address(&self.change.r#type, path)
             || (!self.is_created && has_ip_address(self.document, node));
@@ -258,7 +261,7 @@ impl ValueLister<'_> {
 
         let is_default = facts.is_some_and(|facts| {
             let json = self.document.raw(node);
-            // State records an unset attribute as a zero value.
+            // Terraform's SDK records an unset Boolean as `false`, so count that as a default.
             facts.is_default(path, json) || (facts.has_zero_values && json == "false")
         });
         if is_default { AttributeOrigin::Default } else { AttributeOrigin::Set }

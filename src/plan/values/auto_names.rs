@@ -15,7 +15,7 @@ use json_diff::path::Path;
 /// Whether a text is the logical name with seven or eight hexadecimal digits.
 pub fn has_generated_form(text: &str, logical_name: &str) -> bool {
     let suffix = text.strip_prefix(logical_name).unwrap_or_default().trim_start_matches(['-', '_']);
-    // Eight decimal digits may be a date.
+    // Eight digits without a letter may be a date, such as `20240131`, so reject them.
     let has_length = suffix.len() == 7 || (suffix.len() == 8 && suffix.contains(char::is_alphabetic));
     has_length && suffix.bytes().all(|byte| byte.is_ascii_hexdigit())
 }
@@ -57,7 +57,8 @@ pub fn is_generated(change: &ResourceChange, side: &Document, path: &Path) -> Tr
         return Truth::from(is_listed && (has_form || is_own_name(change, side, path)));
     }
 
-    // An underscore before the suffix is more likely the program's, as in a database name with a commit.
+    // Reject a name such as `db_1a2b3c4`: a suffix after an underscore is more likely the program's own, such
+    // as a commit hash.
     let has_default_form = has_form && !text[name.len()..].starts_with('_');
     if has_default_form { Truth::Maybe } else { Truth::No }
 }

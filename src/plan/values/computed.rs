@@ -18,12 +18,13 @@ pub fn is_computed(
     if difference.forces_replace && difference.consequence.is_none() {
         return false;
     }
-    // Other tools list only the inputs.
+    // A tool that plans no state lists only inputs, so an unknown value is computed only if it is known to be
+    // a consequence of the change.
     if !change.tool.plans_state {
         return difference.consequence.is_some();
     }
 
-    // The address or role that a replacement gives up stays visible.
+    // Do not hide an old address or role as computed: the reader should see what the resource gives up.
     if ATTRIBUTES.is_address(&change.r#type, path) && reviewed.documents.old_side().is_zero(path) == Truth::No
     {
         return false;

@@ -25,7 +25,7 @@ fn overlap(old: ResourceSide, new: ResourceSide, path: &Path) -> Truth {
     let (Some(old_list), Some(new_list)) = (list_at(old, path), list_at(new, path)) else {
         return Truth::Maybe;
     };
-    // Text hides only unchanged elements.
+    // Text hides only unchanged elements, so a partly hidden list keeps at least one.
     if old.is_partial(path) {
         return Truth::Yes;
     }

@@ -45,7 +45,8 @@ impl ReviewedPlan {
                     gained.extend(self.created_dependencies(user, property));
                 }
 
-                // Text has no references, so an unknown value there may come from the only created object of that type.
+                // Text has no references, so assume that an unknown value in it comes from the created object
+                // of the lost one's type, if there is exactly one.
                 let is_unlinked = new.has_unknown && self.changes()[user].has_elided_values();
                 for lost in referents_only_in(old, new, &removed) {
                     let of_type = created_by_type.get(self.changes()[lost].r#type.as_str());
@@ -116,7 +117,8 @@ impl ReviewedPlan {
         let Some(sides) = self.documents(created) else { return false };
         let dependencies = &self.changes()[created].dependencies;
 
-        // An unknown source without a reference is an unset attribute that the provider computes.
+        // Count an unknown source, such as a snapshot ID, only if it has a reference. Without one, it is an
+        // unset attribute that the provider computes.
         let has_reference =
             |name: &str| dependencies.iter().any(|used| used.property.as_deref() == Some(name));
         Values::of(&sides.new).iter().any(|(name, value)| {
