@@ -59,7 +59,8 @@ impl ReviewedPlan {
         let mut stables: BTreeSet<String> = diff.iter().flat_map(|diff| diff.stables.clone()).collect();
         stables.extend(reviewed.decision().flagged(&reviewed.documents, Flag::Stable).concat());
 
-        // An input removed from the configuration need not return.
+        // Collect the properties that the response must keep. An input that was removed from the
+        // configuration is not among them.
         let mut expected: BTreeSet<String> = call.values.state_paths.iter().map(Path::first_name).collect();
         let read = |span| {
             pulumi_value::read_part(&self.inputs.plan.source, span, limits(self.inputs.options.limits)).ok()
@@ -146,7 +147,8 @@ impl ReviewedPlan {
         let documents = &reviewed.documents;
         let stated = answers.stated(documents, reviewed.decision());
 
-        // A provider is right to ignore equivalent values.
+        // If the values differ only in equivalent ways, the provider is right to report no change, so drop
+        // the `UpdateSkipped` diagnostic.
         let is_spelling =
             reviewed.independent(reviewed.differences()).iter().all(|difference| match difference.class {
                 Classification::Different => difference.really_changes() != ReallyChanges::Yes,

@@ -59,7 +59,8 @@ impl ReviewedPlan {
             }
         }
 
-        // A tool's rule table covers all its types, whichever this plan has.
+        // A tool that lists its own resources has rules for all its types, so do not warn of rules that match
+        // nothing in this plan.
         let are_lists =
             plans.iter().all(|plan| plan.changes().iter().all(|change| change.tool.lists_own_resources));
         let used_names = if are_lists { None } else { Some(&names) };
