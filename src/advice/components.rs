@@ -93,7 +93,7 @@ fn outermost_renames(plan: &ReviewedPlan) -> BTreeMap<ChangeId, RenamePair> {
         }
     }
 
-    // One alias can neither split a component nor merge two.
+    // Drop a rename if either component is also paired with another: one alias cannot split or merge them.
     outermost.retain(|_, pair| partners[&pair.old].len() == 1 && partners[&pair.new].len() == 1);
     outermost
 }
@@ -129,7 +129,7 @@ impl<'p> ComponentTree<'p> {
         let address = self.plan.changes()[child].pulumi.parent.as_deref()?;
         let parent = *self.by_address.get(address)?;
 
-        // This excludes the stack, and any cycle in a damaged input.
+        // Require a parent with a shorter module path. That excludes the stack, and cycles in damaged input.
         let is_nested = self.place(child).module.len() > self.place(parent).module.len();
         is_nested.then_some(parent)
     }

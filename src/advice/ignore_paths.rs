@@ -19,7 +19,8 @@ pub fn ignored_property(change: &ResourceChange, reviewed: &ReviewedResource, pa
 
     let is_addressable = |length: &usize| match &path.0[*length] {
         Step::Key(_) => !has_blocks || !ATTRIBUTES.is_untyped(&change.r#type, &path.first_name()),
-        // A replace path stops at a set, whose elements have no index.
+        // A Terraform replace path stops at a set, whose elements have no index. If one ends at this list,
+        // take it for a set, and end the path here.
         Step::Index(_) => {
             !has_blocks || !change.replace_paths.iter().any(|forcing| forcing.0 == path.0[..*length])
         }
@@ -27,7 +28,7 @@ pub fn ignored_property(change: &ResourceChange, reviewed: &ReviewedResource, pa
     };
     steps.truncate(length_outside_strings(&reviewed.documents.old, path));
     steps.truncate(1 + (1..steps.len()).take_while(is_addressable).count());
-    // Ignoring one position would not hide an insertion or a removal.
+    // Drop trailing indexes, because ignoring one position would not hide an insertion or a removal.
     while matches!(steps.as_slice(), [_, .., Step::Index(_)]) {
         steps.pop();
     }

@@ -71,7 +71,8 @@ impl PlanAdvice {
         *component = Some(rename);
         *has_other_components = coverage == AliasCoverage::NeedsComponentAliases;
 
-        // One alias declares every move of the set, so only the moves of another set can be missing.
+        // If the component's alias declares every move of the set, the outcome depends on other moves only if
+        // it needs those of another set.
         if coverage == AliasCoverage::WholeSet {
             outcome.is_joint = plan.moves().set_of(advice.change).is_some_and(|set| set.is_joint);
         }
@@ -91,7 +92,8 @@ impl PlanAdvice {
         };
 
         let mut advice = explain(subject);
-        // The simulation has followed the cascades of a move, so their roots add nothing.
+        // If a move explains this resource, inherit no advice from its roots. The simulation of the move has
+        // already followed its cascades.
         if is_moved(index) {
             return advice;
         }

@@ -33,7 +33,8 @@ fn is_supported(subject: &Subject, kind: FixKind) -> bool {
 
 /// Whether advice from an earlier rule excludes a later one's. Of each kind, a resource gets only the first.
 fn suppresses(earlier: &Advice, later: &Advice) -> bool {
-    // A rotated secret needs no migration.
+    // Advice to delete first also excludes a migration. Both arise only for a rotated
+    // secret, which needs none.
     let is_rotation = (earlier.kind, later.kind) == (FixKind::DeleteFirst, FixKind::Migrate);
     earlier.change == later.change && (earlier.kind == later.kind || is_rotation)
 }
@@ -57,7 +58,7 @@ fn mark_primary(plan: &ReviewedPlan, ranked: &mut [Advice]) {
     for (position, advice) in ranked.iter_mut().enumerate() {
         let is_way_to_proceed = recommended.is_none() && advice.when == FixWhen::IfIntended;
         advice.primary = lead == Some(position) || is_way_to_proceed;
-        // The user cannot know about a possible rename, or that a change will return.
+        // Always point out a possible rename or a change that will recur, which the user cannot know about.
         advice.notable |= advice.recurring || advice.kind == FixKind::Move;
     }
 }

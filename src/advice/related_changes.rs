@@ -20,7 +20,8 @@ pub fn related_changes(
     attributes: &[&CausalAttribute],
 ) -> Vec<Path> {
     let documents = &reviewed.documents;
-    // An alias can stand for several attributes, as `kv-v2` does for a type and a version.
+    // If every forcing change is probably an alias, the undo may need other attributes too. One alias can
+    // stand for several, as `kv-v2` does for a type and a version.
     let is_alias = attributes
         .iter()
         .all(|attribute| attribute.difference.really_changes() == ReallyChanges::ProbablyNot);
@@ -40,8 +41,8 @@ pub fn related_changes(
             return Some(Path(path.0[..1].to_vec()));
         }
 
-        // A selector need not have every label, so the copies of an added value can stay.
-        // A Job cannot update its pod labels.
+        // Leave an added copy of the value, such as a new pod label, out of the undo: a selector need not
+        // have every label. A Job is the exception, because it cannot update its pod labels.
         let can_stay =
             string_at(&documents.old, path).is_none() && !change.r#type.starts_with("kubernetes_job");
         let is_copy =

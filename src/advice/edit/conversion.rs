@@ -23,7 +23,7 @@ use json_diff::path::Path;
 /// them exactly.
 pub fn conversion(selected: &Selection) -> Option<TypeConversion> {
     let Selection { changed, attributes, .. } = selected;
-    // After drift, the configuration already has the old type.
+    // Convert only local edits. If drift changed the type, the configuration already has the old one.
     let may_be_retyped = |attribute: &&CausalAttribute| {
         attribute.difference.side == ChangedBy::Local
             && ((is_scalar(attribute) && attribute.is_spurious()) || changed.may_hold_mismatch(attribute))

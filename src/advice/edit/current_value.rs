@@ -21,7 +21,8 @@ pub fn current_value(change: &ResourceChange, reviewed: &ReviewedResource, path:
         || reviewed.documents.old_side().is_partial(path);
     let is_long = path.find(old).is_some_and(|node| old.raw(node).len() > MAX_VALUE_LENGTH);
     let is_keyed = !reviewed.has_three_sides() && path.0.iter().any(|step| matches!(step, Step::Match(_)));
-    // A program cannot set an asset or a resource reference from its wire format.
+    // Do not quote a value that holds a Pulumi asset or resource reference: a program cannot set those from
+    // their wire format.
     let is_special = path
         .find(old)
         .is_some_and(|node| old.descendants(node).any(|inner| pulumi_value::is_special(old, inner)));

@@ -38,7 +38,7 @@ impl Coupling {
 
     pub fn includes(&self, path: &Path) -> bool {
         match (&keys_below(&self.root, path)[..], &self.selectors) {
-            // Kubernetes requires a selector to match the template's labels.
+            // Kubernetes requires a selector to match the template's labels, so include those that it uses.
             (["spec", "template", "metadata", "labels", rest @ ..], Some(selectors)) => {
                 rest.first().is_none_or(|label| selectors.contains(&quoted(label)))
             }

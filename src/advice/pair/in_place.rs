@@ -142,7 +142,8 @@ impl TextEditor<'_> {
             let removed = match (is_flow, is_leading) {
                 (true, true) => range.start..members[index + 1].range.start,
                 (true, false) => members[index - 1].range.end..range.end,
-                // Its line may be the first, or start with a list item's dash. The next line moves up.
+                // A leading member may start the text or follow a list item's dash, so keep what precedes it,
+                // and move the next line up into its place.
                 (false, true) => {
                     range.start..self.text.len() - self.text[self.line_end(range.end)..].trim_start().len()
                 }

@@ -15,11 +15,12 @@ const MAX_EXACT_INTEGER: f64 = 9_007_199_254_740_992.0;
 /// `"14.10"` to `14.1`.
 pub fn is_noise(differences: &PairDifferences, difference: &PairDifference) -> bool {
     let really_changes = difference.assessed.really_changes();
-    // A new value that corrects the type of the old one stays.
+    // If the API server rejects the old value's type, the new value is a correction, not noise.
     if differences.mistyped_in_old.contains(&difference.assessed.path) {
         return false;
     }
-    // Whoever wrote `off` did not mean the old `"false"`.
+    // An unquoted word such as `off` is noise only if Old has that same word as a string. Whoever wrote `off`
+    // did not mean the old `"false"`.
     let [old, new] = difference.values();
     if let Some(wrong) = differences.mistyped.iter().find(|wrong| has_respelled(new, wrong)) {
         return wrong.converted.as_deref() == old.map(Cursor::json);
@@ -61,7 +62,8 @@ fn is_accidental_conversion(
         return false;
     }
 
-    // An object that the service expands or a list that it joins is not what New should send.
+    // Do not call it an accident if Old may be the service's form, such as an ID expanded to an object or a
+    // joined list. New should not send that form.
     let is_expanded = difference.assessed.cause == Cause::Reference && types[0] == ValueType::Map;
     let has_container = types.iter().any(|each| matches!(each, ValueType::List | ValueType::Map));
     if is_expanded || (has_container && difference.assessed.suggested.is_none()) {
@@ -72,7 +74,7 @@ fn is_accidental_conversion(
         as_number(documents.old.raw(old)).is_some_and(|old| Some(old) == as_number(documents.new.raw(new)));
     let is_deliberate = is_same_number
         && match types {
-            // Quoting a number that lost digits is the user's own fix.
+            // Quoting the same number is deliberate: it is how users stop it from losing digits.
             [ValueType::Number, ValueType::String] => true,
             [ValueType::String, ValueType::Number] => {
                 has_edited_digits(&documents.old.str(old), documents.new.raw(new))
@@ -92,12 +94,12 @@ fn as_number(json: &str) -> Option<f64> {
 
 /// Whether a number has digits that converting the old string cannot have produced.
 fn has_edited_digits(old_string: &str, new_number: &str) -> bool {
-    // No conversion adds a digit, as from `"15.1"` to `15.10`.
+    // A longer number, as from `"15.1"` to `15.10`, is an edit, because no conversion adds a digit.
     if new_number.len() > old_string.len() {
         return true;
     }
 
-    // A conversion through a double prints its shortest form, so any other digits are the user's edit.
+    // A huge number that went through a double has that double's shortest form. Any other digits are an edit.
     as_number(new_number)
         .is_some_and(|value| value.abs() >= MAX_EXACT_INTEGER && value.to_string() != new_number)
 }

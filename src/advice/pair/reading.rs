@@ -79,7 +79,8 @@ pub fn reading(objects: &[PairDifferences]) -> Option<DiffReading> {
         return reading_of(DiffReadingKind::Generated, names.chain(paths(is_generated)).collect());
     }
 
-    // The other readings need a live Old.
+    // The remaining readings assume that Old is a live object, so give none for a Helm diff, or if a whole
+    // object is added or removed.
     if !whole.is_empty() || sources.contains(&DiffSource::Helm) {
         return None;
     }

@@ -39,18 +39,19 @@ pub struct RestoringEdit {
 }
 
 pub fn may_undo(differences: &PairDifferences, values: &IndexMap<Path, EditedValue>) -> bool {
-    // The objects of a stream change together: reverting a selector disconnects its Service.
+    // Offer no undo for one object of a stream, because its objects change together. For example, reverting a
+    // selector would disconnect its Service.
     if differences.reviewed.documents.stream == Some(StreamPart::Object) {
         return false;
     }
 
-    // A new revision is how a task definition is deployed.
+    // Offer no undo for an edited ECS task definition: a new revision is how it is deployed.
     if is_new_revision(differences) {
         return false;
     }
 
-    // No edit restores a key that only Old has. While one forces the replacement, an undo would avoid nothing, and would undo only
-    // half of a renamed key.
+    // No edit restores a key that only Old has. If such a key forces the replacement, offer no undo: it would
+    // avoid nothing, and would undo only half of a renamed key.
     let mut kept = values.values().filter(|value| value.copies_open_key).flat_map(|value| &value.parts);
     !kept.any(|each| each.forces_as_written && !each.open_keys.is_empty())
 }
@@ -161,7 +162,8 @@ impl EditedValue<'_, '_> {
     fn is_editable(&self, differences: &PairDifferences) -> bool {
         let SiteContext { documents, old, .. } = self.context;
 
-        // An edit that makes the template match the live resource is a change of the template, which can replace it.
+        // Do not copy from a live resource into a CloudFormation template. That changes the template, which
+        // can itself replace the resource.
         !differences.is_live_against_template
             && !self.parts.iter().any(|part| part.is_unmatched || part.is_already_live)
             && !old.is_some_and(|old| holds_stored_digest(documents.old, old, &self.context.path()))
@@ -176,13 +178,15 @@ impl EditedValue<'_, '_> {
             return None;
         }
 
-        // A stream is usually rendered from a chart, so only a rejection or a replacement is worth an edit.
+        // A stream of manifests is usually rendered from a chart, so edit it only if the object would be
+        // rejected or this value forces replacement.
         let is_in_stream = differences.reviewed.documents.stream == Some(StreamPart::Object);
         if is_in_stream && differences.mistyped.is_empty() && !self.forces() {
             return None;
         }
 
-        // In a line diff, another spelling may be the user's edit. Its reading states the condition.
+        // In a line diff, another spelling may be the user's edit, so do not recommend the old one here.
+        // `reading` gives that advice with its condition.
         let is_line_diff = differences.excerpt().is_some_and(Excerpt::is_line_diff);
         let is_spurious =
             self.parts.iter().all(|part| is_noise(differences, part)) || self.is_blank_computed();
@@ -259,7 +263,7 @@ impl EditedValue<'_, '_> {
             .is_some_and(|(old, new)| old == quoted(new) || new == quoted(old));
         let kind = match json {
             None => PairEditKind::Remove,
-            // New has this value already, so even a secret takes nothing from Old.
+            // If only the quotes differ, convert even a secret: that copies nothing from Old.
             Some(_) if is_conversion => PairEditKind::Convert,
             Some(_) if is_masked => PairEditKind::RestoreSecret,
             Some(_) => PairEditKind::Restore,

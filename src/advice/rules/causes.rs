@@ -32,7 +32,7 @@ pub fn advise(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
 
 /// Data sources wait for pending changes. Removing `depends_on` is certain to help only if the plan has the configuration.
 fn deferred_reads(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
-    // Applying a destructive change is no way to learn its effects.
+    // Do not suggest `-target` if that would replace or delete a resource.
     let plan = subject.plan;
     let is_destroyed =
         |id: &u32| matches!(plan.happens(ChangeId::from(*id)), Action::Replace | Action::Delete);
@@ -117,7 +117,7 @@ fn changed_source(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
     };
 
     let is_digest = examined(subject, cause).any(|each| names_digest(&each, cause));
-    // The old and the new words, or empty.
+    // The replaced text and its replacement. Empty for a digest, or if the cause has no such pair.
     let words = if is_digest { Vec::new() } else { replaced_words(cause).map(Vec::from).unwrap_or_default() };
     // The path and its old value, unless `words` already has that whole value.
     let restored = match (&cause.path, &cause.old) {

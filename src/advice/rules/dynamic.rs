@@ -43,7 +43,7 @@ enum DiffFault {
 /// No visible edit or drift explains the step, but the way in which `diff` compares does.
 pub fn own_diff(changed: &ChangedAttributes) -> Option<Advice> {
     let is_text = changed.change.has_unmarked_cause();
-    // A trace states no action for a provider without `diff`.
+    // Require a stated action, because a trace of provider calls states none for a provider without `diff`.
     let has_state = changed.change.old_is() == OldIs::State && changed.change.stated.is_some();
     if !changed.change.is_dynamic() || !(is_text || has_state) {
         return None;
@@ -58,7 +58,7 @@ pub fn own_diff(changed: &ChangedAttributes) -> Option<Advice> {
     let having = |wanted| selected.attributes.iter().filter(move |each| fault(each) == Some(wanted));
     let named = |wanted| properties_at(having(wanted).map(|each| each.path()));
 
-    // Writing the state's form helps only if that removes every cause.
+    // Offer the workaround of writing the inputs as the state has them only if that removes every cause.
     let rewritten = having(DiffFault::Rewritten).count();
     let workaround = editable(changed)
         .and_then(|all| all.narrowed(&|each| fault(each).is_some()))
@@ -66,7 +66,8 @@ pub fn own_diff(changed: &ChangedAttributes) -> Option<Advice> {
     let conversion = workaround.as_ref().and_then(conversion).filter(|each| each.in_string.is_none());
 
     let analysis = changed.plan.analysis(changed.index);
-    // An update names no key.
+    // Pulumi does not say which key caused an update, so name secrets and `__provider` as
+    // other possible causes.
     let rivals = analysis.differences.iter().filter(|each| !changed.is_replaced() && is_hidden(each));
 
     let situation = Situation::OwnDiff {
@@ -114,7 +115,8 @@ fn other_mismatches(changed: &ChangedAttributes) -> Vec<FixedProperty> {
 }
 
 fn fault_of(changed: &ChangedAttributes, attribute: &CausalAttribute) -> Option<DiffFault> {
-    // Text shows neither the old inputs nor the forcing keys.
+    // Preview text shows neither the old inputs nor the forcing keys, so the only fault that it can reveal is
+    // a value in another form.
     if changed.change.has_unmarked_cause() {
         return attribute.differs_in_form().then_some(DiffFault::Rewritten);
     }
@@ -144,7 +146,7 @@ fn fault_of(changed: &ChangedAttributes, attribute: &CausalAttribute) -> Option<
 }
 
 fn output_fault(attribute: &CausalAttribute) -> Option<DiffFault> {
-    // An element of a list may have been added by hand.
+    // Do not take a drifted value for an output, nor a list element, which may have been added by hand.
     let is_key = matches!(attribute.path().0.last(), Some(Step::Key(_)));
     if !is_key || attribute.reverts_drift {
         return None;

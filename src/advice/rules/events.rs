@@ -26,7 +26,8 @@ pub fn removed(subject: &Subject) -> Option<Advice> {
         return None;
     }
     let (state_address, may_be_renamed) = (state_address(subject), subject.plan.is_partial(subject.change));
-    // A module without instances still declares its resources.
+    // If the resource is still in the configuration, as in a module without instances, only
+    // an instance is gone.
     Some(subject.advice(if is_instance || subject.change.written.is_some() {
         Situation::InstanceRemoved { state_address, may_be_renamed }
     } else {

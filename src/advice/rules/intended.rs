@@ -126,7 +126,7 @@ fn is_unmarked(Subject { change, .. }: &Subject) -> bool {
 
 /// For each forcing attribute, the entry that says how to change it in place. `None` if anything else forces the replacement.
 fn in_place_facts(subject: &Subject, lead: Option<&Advice>) -> Option<Vec<&'static AttributeFact>> {
-    // The entries describe Terraform's providers, which a tool's own list does not use.
+    // Skip a tool that supplies its own list of resources: the entries describe Terraform's providers.
     let is_own_list = subject.change.tool.lists_own_resources;
     if is_own_list || !is_still_replaced(subject, lead) || !subject.change.other_reasons.is_empty() {
         return None;
@@ -158,7 +158,7 @@ fn reuses_name(subject: &Subject) -> bool {
     if deletes_first || change.tool.syntax != ConfigSyntax::Program || !change.other_reasons.is_empty() {
         return false;
     }
-    // Revisions share a name, and exist side by side.
+    // Exclude types with revisions, such as task definitions. Revisions share a name without conflict.
     if RoutineType::of(&change.r#type).is_some_and(|routine| routine.upload_key.is_none()) {
         return false;
     }

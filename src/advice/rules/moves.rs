@@ -58,7 +58,8 @@ pub fn renamed(subject: &Subject) -> Option<Advice> {
     let moved = InvolvedMoves::of(subject, MoveKind::Rename)?;
     let Subject { plan, index, change, .. } = moved.member;
     let own = plan.moves().effect(index)?.moves.clone();
-    // A program declares each alias on its own resource.
+    // Terraform gets all moves of a small set at once. A program declares each alias on its own resource, so
+    // it gets only this resource's moves.
     let has_all = change.tool.syntax == ConfigSyntax::Blocks && moved.set.moves.len() <= MAX_MOVES;
     let moves = if has_all { moved.set.moves.clone() } else { own.clone() };
     let is_external = change.written.as_ref().is_some_and(|written| written.external_module.is_some());
@@ -107,7 +108,7 @@ pub fn shifted_with_keys(subject: &Subject) -> Option<Advice> {
 pub fn shifted(subject: &Subject) -> Option<Advice> {
     let moved = InvolvedMoves::of(subject, MoveKind::Shift)?;
     let MoveSet { members, moves, displaced, .. } = moved.set;
-    // Part of the commands would leave the state in disorder.
+    // If there are too many moves, list none: running only some would leave the state in disorder.
     let is_listed = moves.len() <= MAX_MOVES;
     let (moves, destroyed) = if is_listed { (moves.clone(), displaced.clone()) } else { Default::default() };
     let is_created = |member: &ChangeId| {

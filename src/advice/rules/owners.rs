@@ -55,7 +55,9 @@ pub fn lost_reference(changed: &ChangedAttributes) -> Option<Advice> {
             return true;
         }
         let name = attribute.difference.property();
-        // A name from a local value may only contain the ID of an object that is named after it.
+        // A value from an untraced source, such as a local, may contain an object's ID only
+        // because the object is named after it. Count it as a reference only if it becomes
+        // unknown or the object is deleted.
         let is_open_reference = change.open_references.contains(&name)
             && (attribute.is_unknown() || has_id(attribute, &[Action::Delete]));
         is_open_reference || change.dependencies.iter().any(|used| used.property.as_ref() == Some(&name))
@@ -74,7 +76,8 @@ pub fn lost_reference(changed: &ChangedAttributes) -> Option<Advice> {
 
 /// The knowledge base describes a mistake with this attribute, and its remedy.
 pub fn known_issue(changed: &ChangedAttributes) -> Option<Advice> {
-    // Beside an edit, a read-only attribute is its result.
+    // If a writable attribute also changes, a read-only one is only its result, so report
+    // no issue for that one.
     let has_edit = changed.attributes.iter().any(|attribute| !changed.is_read_only(attribute));
     let trap_of = |attribute: &CausalAttribute| {
         let fact = changed.reviewed.knowledge().trap(attribute.path())?;
@@ -105,15 +108,16 @@ pub fn uncontrolled(changed: &ChangedAttributes) -> Option<Advice> {
         Diagnosis::NotReadBack => true,
         _ if attribute.is_security_setting || changed.reviewed.has_three_sides() => false,
         Diagnosis::Managed => true,
-        // Ignoring an added list element would ignore the whole list.
+        // Accept only a key that the service added. Ignoring a list element would ignore the whole list.
         Diagnosis::ServiceAdded => matches!(attribute.path().0.last(), Some(Step::Key(_))),
-        // Text usually omits drift.
+        // Guess at another manager only for plan text, which usually omits the drift that would show it.
         Diagnosis::MaybeManaged => changed.change.has_elided_values() && !is_upgrade(changed, attribute),
         Diagnosis::Added => changed.is_replaced() && is_imported,
         _ => false,
     })?;
 
-    // These share one wording, with each attribute's own reason.
+    // Advise only on the attributes with the lead's diagnosis. `Managed` and `ServiceAdded` count as one,
+    // because they share a wording.
     let is_owned = |diagnosis| matches!(diagnosis, Diagnosis::Managed | Diagnosis::ServiceAdded);
     let lead = selected.lead.diagnosis;
     let selected =
@@ -151,7 +155,7 @@ fn is_upgrade(changed: &ChangedAttributes, attribute: &CausalAttribute) -> bool 
 pub fn ignorable(changed: &ChangedAttributes) -> Option<Advice> {
     let selected = changed.select(&|_| true)?;
     let properties = selected.properties();
-    // No evidence speaks for this option, so it is not worth a guess at an index.
+    // This advice has no evidence behind it, so omit it if its path would need a guessed index.
     if !changed.can_ignore() || properties.iter().any(|property| property.is_index_assumed) {
         return None;
     }

@@ -85,7 +85,8 @@ pub fn unknown(changed: &ChangedAttributes) -> Option<Advice> {
     let selected = select(changed, &[Diagnosis::Unknown], &|_| true)?;
     let linked = selected.attributes.iter().find_map(|attribute| attribute.sources.first());
     let linked = linked.map(|index| Subject::new(changed.plan, *index));
-    // The cause names a new source, and applying it first would only confirm the change.
+    // Give no advice if the value comes from a new resource. The cause already names that resource, and
+    // applying it first would only confirm the change.
     if linked.as_ref().is_some_and(|source| source.has_event(&[Event::New])) {
         return None;
     }
