@@ -107,7 +107,7 @@ pub(super) fn host_of<'r>(context: &SiteContext<'r>) -> SiteContext<'r> {
     let is_element = site.kind != ChangeKind::Update && !paths.ends_with_key(site.path);
     let mut host = if is_element { paths.parent(site.path) } else { site.path };
     paths.up(host, |path| {
-        // A decoded or rematched value has a node of its own, below that of the value as written.
+        // For a path inside a decoded or rematched value, step up to its parent, the value as written.
         if path != PathId::ROOT && matches!(paths.part(path), PathPart::Inside { .. }) {
             host = paths.parent(path);
         } else if differences.shifts.binary_search(&path).is_ok() {

@@ -46,7 +46,8 @@ pub struct VerdictLimits {
 impl VerdictLimits {
     pub fn of(differences: &PairDifferences) -> VerdictLimits {
         let is_bridged = differences.facts.is_some_and(|applied| applied.facts.is_bridged);
-        // The provider's own response leaves no doubt about the type.
+        // If the provider's own `Diff` response replaces the resource, do not weaken the verdict for an
+        // assumed type or a live Old.
         let may_hedge = !differences.is_replaced_by_response();
         VerdictLimits {
             has_likely_equivalents: differences.all.iter().any(is_normalized_without_proof),

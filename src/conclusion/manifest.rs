@@ -21,11 +21,12 @@ pub fn manifest_reasons(differences: &PairDifferences, expected: &Prediction) ->
         _ => Vec::new(),
     };
 
-    // An excerpt may omit the annotation that keeps the object.
+    // Helm deletes an object that becomes a hook. Do not say so for an excerpt, which may omit the annotation
+    // that keeps the object.
     let becomes_hook = old.is_map() && is_hook(new) && differences.excerpt().is_none();
     if becomes_hook && !is_kept(old) {
         reasons.push(KeyReason::of_resource(KeyReasonKind::HelmDeletes));
-        // The fix for a replacement names its data.
+        // Add what the deletion loses, except for a replacement, whose fix already names that data.
         if expected.action != Action::Replace {
             reasons.extend(deletion_reasons(differences, old));
         }

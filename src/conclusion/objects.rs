@@ -22,7 +22,8 @@ pub fn with_objects(
 ) -> ComparedPair {
     documents.stream = stream_part(&documents, &extra, remote.is_some(), &options);
 
-    // A live state or a provider's response refers to the whole documents.
+    // Do not compare by object if a live state or a provider's response is given: it refers
+    // to the whole documents.
     let is_whole = remote.is_some()
         || extra.provider_diff.is_some()
         || matches!(documents.stream, Some(StreamPart::Unpaired(_)));
@@ -36,7 +37,8 @@ pub fn with_objects(
     let whole = ReviewedPair::new(documents, extra, None, options);
     let is_stream = whole.documents().stream.is_some();
 
-    // In a list, a Secret's paths are secret in every element. The objects of a stream must not inherit that.
+    // Comparing the whole input as a list makes a Secret's paths secret in every element. To avoid that,
+    // redact the objects of a stream only with the secrets that were found object by object.
     let of_objects = Rc::new(secrets_of(&reviewed, whole.documents()));
     let mut of_all = SecretTexts::clone(&of_objects);
     of_all.extend(whole.secret_texts());
@@ -125,7 +127,7 @@ fn compare(object: &InputObject, rules: Option<&[u8]>, options: &Options) -> Rev
     let stream = object.stream_part();
     let are_strays = stream == Some(StreamPart::Strays);
 
-    // An unchanged manifest is only read for its secrets.
+    // Apply no provider facts to an unchanged manifest, which is read only for its secrets.
     let is_unchanged = stream.is_some() && are_written_alike(&old, &new);
     let facts = if is_unchanged || are_strays { None } else { options.facts.clone() };
     let old_is = if are_strays { Some(OldIs::Inputs) } else { options.old_is };

@@ -45,7 +45,7 @@ fn reordered_object(differences: &PairDifferences) -> Option<Path> {
         return None;
     }
 
-    // The keys on the way to an object inside a secret are secret too.
+    // If the object is inside a secret, return the secret's path, because the keys below it are secret too.
     let (masking, rules) = (&reviewed.explained.masking, reviewed.decision().differences.rules());
     let is_secret = |path: &Path| {
         path.find(&documents.new)

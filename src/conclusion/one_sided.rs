@@ -75,7 +75,8 @@ impl<'p> OneSidedKeys<'p> {
 
         let pattern = match origin {
             Some(LiveOrigin::Applied) => return None,
-            // Each element of a Kubernetes list can have another owner.
+            // Use the exact path, without wildcards: each element of a Kubernetes list can
+            // have another owner.
             Some(LiveOrigin::NeverApplied | LiveOrigin::Unrecorded) => path.clone(),
             None => self.unsettled_pattern(context, &path)?,
         };
@@ -154,7 +155,8 @@ fn is_named_by_user(context: &SiteContext, path: &Path) -> bool {
             pattern.get(path.0.len() - 1).is_some_and(|step| !matches!(step, Step::Any | Step::AnyElement));
         is_literal && pattern.iter().zip(&path.0).all(|(step, reached)| step.covers(reached))
     };
-    // A cost shows that a key of Old was an input, but not whether the service returns a key of New.
+    // For a key that only New has, disregard a rule with only costs and flags, such as `immutable`. It shows
+    // that the key is an input, but not whether the service returns it.
     let is_silent = |rule: &Rule| {
         context.site.kind == ChangeKind::Add
             && rule.words.iter().all(|term| matches!(term.word, Word::Cost(_) | Word::Flag(_)))

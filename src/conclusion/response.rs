@@ -10,7 +10,7 @@ use json_diff::path_set::PatternSet;
 pub fn requested_keys(resource: &Resource) -> Option<PatternSet> {
     let happens = resource.happens.as_ref().filter(|happens| happens.action == Action::Replace)?;
 
-    // A name with a dot can be a path or a single key.
+    // A name such as `a.b` can be a path or a single key, so match both.
     let paths = happens.reasons.iter().filter_map(|name| Path::parse(name, PathSyntax::Own).ok());
     let keys = happens.reasons.iter().map(|name| Path(vec![Step::Key(name.clone())]));
     Some(paths.chain(keys).collect())
@@ -26,7 +26,7 @@ pub fn mark_requested(differences: &mut [PairDifference], resource: &Resource) {
         each.is_requested = true;
         each.forces_as_written = true;
 
-        // The provider has shown how it treats this key.
+        // The provider says that this key forces replacement, so clear every assumption that would excuse it.
         each.is_settled_by_facts = false;
         each.is_already_live = false;
         each.is_engine_key = false;

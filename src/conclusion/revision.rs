@@ -10,7 +10,8 @@ pub fn is_new_revision(differences: &PairDifferences) -> bool {
     let Some(routine) = differences.facts.and_then(|applied| RoutineType::of(&applied.facts.name)) else {
         return false;
     };
-    // The other routine types delete their old revision, and only a plan shows what still uses it.
+    // Accept only a type that deregisters its old revision. The others delete it, and only
+    // a plan shows what still uses it.
     if !routine.is_deregistered {
         return false;
     }
