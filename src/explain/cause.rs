@@ -62,7 +62,8 @@ pub fn is_unevaluated(context: &SiteContext, plan_metadata: &PlanMetadata) -> bo
         ChangeKind::Update | ChangeKind::Move => {
             is_expression(documents.old, old) || is_expression(documents.new, new)
         }
-        // A property may evaluate to null, but an added element always makes its list longer.
+        // An added property may evaluate to null and so change nothing. An added list element does not count,
+        // because it always makes its list longer.
         ChangeKind::Add => is_expression(documents.new, new) && differences.paths.ends_with_key(site.path),
         ChangeKind::Delete => false,
     };

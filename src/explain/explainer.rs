@@ -95,7 +95,7 @@ impl<'m> Explainer<'m> {
             }
             let context = self.context(differences, index);
             let found = match context.classify(differences.all[index].classification) {
-                // A rule for the element would force a positional list comparison.
+                // Suggest no rule for an element that shifts others: it would force a comparison by position.
                 _ if context.shifts_others() => continue,
                 Classification::Different if switches_block(&context) => continue,
                 Classification::Different => self.suggest_for_different(&context),

@@ -37,7 +37,8 @@ impl Explainer<'_> {
             is_grouped[path.index()] = is_grouped[differences.paths.parent(path).index()];
 
             let is_shifted = differences.shifts.binary_search(&path).is_ok();
-            // Shifted elements are already matched. A group only adds the suggestion to ignore the removed ones.
+            // A shifted list's elements are already matched, so a group would only add the suggestion to
+            // ignore the removed ones. Do not group such a list if it also gains elements.
             let is_ungroupable = if is_shifted { below.has_addition(path) } else { members.len() < 2 };
             if is_ungroupable || is_grouped[path.index()] || !differences.are_containers(path) {
                 continue;
@@ -139,7 +140,7 @@ impl Explainer<'_> {
 
         let (suggestion, nested) = match found {
             Some(found) => (found.suggestion, found.nested),
-            // Matching by key is useless if it resolves no more than by position.
+            // Form no group if matching the elements by key resolves no more than matching by position.
             None if !alignment.keys.is_empty() => return None,
             None => (None, None),
         };
@@ -179,7 +180,7 @@ impl Explainer<'_> {
         let terms = [Term::new(Word::Equality(EqualityWord::KeysCaseInsensitive), "")];
         let words = TriedWords { terms: &terms, grade: Grade::Likely, same_if: Some(KEYS_IF) };
         let mut suggestion = self.try_words(&site, words)?.suggestion?;
-        // Other differences here are explained separately.
+        // Keep only the rule for the keys' case. Other differences in this map are explained separately.
         suggestion.rules.truncate(1);
         suggestion.settles_all = true;
         suggestion.cause = Cause::Case;

@@ -157,7 +157,7 @@ impl<'a> MessageFacts<'a> {
             Cause::WriteOnly => self.values("; the cloud API never returns it."),
             Cause::Case => self.letter_case(),
             Cause::Whitespace | Cause::LineEnd | Cause::EndMark => self.blanks_and_marks(),
-            // It may gain or lose items too.
+            // Do not say that the items are the same: the list may also gain or lose some.
             Cause::Order | Cause::KeyedOrder => self.values("; the order differs."),
             Cause::Layout => self.layout(),
 
@@ -364,9 +364,9 @@ impl<'a> MessageFacts<'a> {
     /// The sentence about the effect if an unknown or masked value has changed.
     fn if_it_changes(&self) -> &'static str {
         match self.worst_action {
-            // The provider has compared the redacted values.
+            // The plan lists this secret as changed, so an "if it changes" would be out of place.
             _ if self.is_named && !self.is_stated && self.class == Classification::Masked => "",
-            // The tool does not wait for the value.
+            // The plan already states the replacement, whatever the value turns out to be, so omit the "if".
             Action::Replace if self.is_stated => STATED,
             Action::Replace if !self.is_in_place => " If it changes, the resource is replaced.",
             Action::Replace | Action::Update => " If it changes, the resource is updated in place.",
@@ -457,7 +457,7 @@ const NOUNS: [(EqualityWord, &str); 23] = [
 pub fn group_reason(group: &GroupExplanation, path: &str) -> String {
     let whole = if path.is_empty() { "the document".to_owned() } else { format!("`{path}`") };
     let why = match &group.alignment {
-        // Reordering does not explain the real changes that remain.
+        // If elements matched by key still have real changes, do not blame the reordering for them.
         Alignment::Elements(alignment) if !alignment.keys.is_empty() && group.nested.remaining > 0 => {
             return format!("because {whole} is compared by position");
         }

@@ -34,7 +34,7 @@ pub fn value_names<const SIDES: usize>(shown: [Option<&ShownValue>; SIDES]) -> [
         Some(match line {
             Some(line) if line.trim_matches('"') == OMITTED => "(omitted)".to_owned(),
             Some(line) if is_marker(&line) => "(value not shown)".to_owned(),
-            // The text is only the tool's sentinel.
+            // For an unknown value, print the type's name, because its text is only the tool's placeholder.
             _ if shown.r#type == ValueType::Unknown => name.to_owned(),
             None if shown.r#type == ValueType::Null => name.to_owned(),
             None if shown.r#type == ValueType::Secret => "(sensitive value)".to_owned(),
@@ -50,7 +50,7 @@ fn one_line(text: &str) -> String {
     if !text.starts_with(['[', '{']) {
         return text.trim().to_owned();
     }
-    // Without whitespace between tokens, a list or object is one Markdown code span.
+    // Remove the whitespace outside strings, so that a list or object becomes one Markdown code span.
     let (mut is_string, mut is_escaped) = (false, false);
     let is_kept = |character: &char| {
         is_string ^= *character == '"' && !is_escaped;

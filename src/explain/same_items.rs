@@ -46,7 +46,8 @@ fn of_two_strings(old_text: &str, new_text: &str) -> Option<&'static str> {
         return None;
     }
 
-    // Numbers are often coordinates or a range, and several lines between two commas are a script.
+    // Do not treat these as lists of items: reordered numbers, which are often coordinates or a range, and
+    // text with several lines between two commas, which is a script.
     let [old, new] = [old_text, new_text].map(|text| trimmed(&mut text.split(',')));
     let are_numbers = old.iter().all(|item| is_number(item));
     if (are_numbers && old != new) || old.iter().any(|item| item.contains('\n')) {

@@ -87,11 +87,12 @@ pub fn rule_pattern(context: &SiteContext) -> Path {
     let is_text = [(context.documents.old, context.old), (context.documents.new, context.new)]
         .iter()
         .any(|(document, node)| node.is_some_and(|node| document.kind(node) == NodeKind::String));
-    // An embedded document has its string's path.
+    // The site is a whole string, or the root of the document embedded in one, which has the same path.
     let is_opened = is_text || context.differences.paths.is_whole(context.site.path);
     let state = context.differences.rule_state(context.site.path);
     if is_opened && context.differences.rules().patterns().lead_inside(state.level()) {
-        // Only this string was tried, and nested patterns would also apply to others that a wildcard rule opens.
+        // If rules reach inside this string, use its exact path. Only this string was tried, and the nested
+        // patterns would also apply to the others that a wildcard rule opens.
         return context.path();
     }
 

@@ -517,7 +517,7 @@ impl Fits {
                 Fits::SameLetters.holds_for_strings(old, new)
                     && both(&|text| !text.trim_ascii_end().contains(&b'\n'))
             }
-            // A wildcard is not the short form of a name.
+            // A string with a wildcard is not the short form of a name, even if both end alike.
             Fits::SameEnd if old.contains(&b'*') || new.contains(&b'*') => false,
             Fits::SameEnd => {
                 let segment = |text: &[u8]| {

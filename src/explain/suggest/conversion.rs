@@ -46,7 +46,7 @@ fn scalar(context: &SiteContext, side: Side) -> Option<Scalar<'static>> {
 }
 
 fn numeric(context: &SiteContext, text: &str, number: &str) -> Option<Conversion> {
-    // Python and Pulumi write the integer 6 as 6.0.
+    // Python and Pulumi write the integer 6 as 6.0, so drop that suffix before testing for integers.
     let values = [text, number.strip_suffix(".0").unwrap_or(number)];
     let decimals = [Decimal::parse(values[0])?, Decimal::parse(values[1])?];
 
@@ -55,7 +55,7 @@ fn numeric(context: &SiteContext, text: &str, number: &str) -> Option<Conversion
         return Some(Conversion { word: EqualityWord::Integer, same_if: None });
     }
 
-    // As numbers, the versions 1.1 and 1.10 are equal.
+    // If the value may be a version, add a condition to the suggestion: as numbers, 1.1 and 1.10 are equal.
     let may_be_version = !is_lossless || context.has_key(&names_version);
     Some(Conversion { word: EqualityWord::Number, same_if: may_be_version.then_some(NOT_A_VERSION) })
 }

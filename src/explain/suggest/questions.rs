@@ -34,7 +34,8 @@ impl Question {
 
         let is_gone = context.site.kind == ChangeKind::Delete && plan_metadata.new_is == NewIs::Inputs;
         if is_gone && matches!(context.path().0.last(), Some(Step::Match(_))) {
-            // Unlike `ignore`, this still reports the item once the user sets it.
+            // For a removed item of a keyed list, suggest this scope instead of `ignore`, so that the item is
+            // still reported once the user sets it.
             return Some(Question::new(
                 Word::Scope(Scope::BackendDefault),
                 "",
@@ -73,7 +74,8 @@ impl Question {
         let is_set =
             || plan_metadata.configured.as_ref().is_some_and(|set| set.contains(&context.property()));
         if is_pulumi || is_set() || plan_metadata.replace_paths.meet(&context.path()) {
-            // The configuration sets it, as it does all Pulumi inputs.
+            // Do not suggest ignoring a value that forces replacement, or that the configuration sets, as it
+            // does all Pulumi inputs.
             return None;
         }
         let sides = [(context.documents.old, context.old), (context.documents.new, context.new)];
@@ -81,7 +83,8 @@ impl Question {
             .iter()
             .any(|(document, node)| node.is_some_and(|node| document.is(node, pulumi_value::OMITTED)))
         {
-            // The paste lacks the value, which says nothing about the property.
+            // The value is unknown only because the pasted text omits it, so suggest no
+            // rule for the property.
             return None;
         }
 

@@ -30,7 +30,8 @@ pub fn reference_words(context: &SiteContext) -> Option<ReferenceWords> {
         object.members().filter(|(_, value)| value.written().as_ref() == Some(&text)).collect();
 
     let id = equal.iter().find(|(key, _)| is_id(key, object));
-    // A number can happen to equal any count or size.
+    // Match a member other than the ID only if both are strings. A number can happen to
+    // equal a count or size.
     let is_same_string = |value: &Cursor| [value.kind(), scalar.kind()] == [NodeKind::String; 2];
     let (key, value) =
         id.or_else(|| equal.iter().find(|(key, value)| is_same_string(value) && !is_class(key)))?;

@@ -48,7 +48,7 @@ impl Explainer<'_> {
             }
         }
 
-        // A path can quote a marked value, as a selector or as the key of a map.
+        // If the value is declared secret, give no example paths: a selector or a map key could quote it.
         if self.masking.withholds(&self.context_at(opened, PathId::ROOT)) {
             all.examples.clear();
             all.assumed_examples.clear();

@@ -160,7 +160,7 @@ fn reordered_elements([old, new]: [Cursor<'_>; 2]) -> Option<[Vec<ListElement<'_
     let are_same = old.len() == new.len() && pairs().all(|(old, new)| old.identity == new.identity);
     let is_retyped = pairs().any(|(old, new)| old.is_string != new.is_string);
     let is_reordered = pairs().any(|(old, new)| old.index != new.index);
-    // Two objects with one ID can differ in their other members.
+    // Require a string in each pair. Two objects with the same ID can still differ in their other members.
     let has_bare_ids = pairs().all(|(old, new)| old.is_string || new.is_string);
     (are_same && is_retyped && is_reordered && has_bare_ids).then_some([old, new])
 }

@@ -93,7 +93,8 @@ impl Explainer<'_> {
             let opens_again = partial.is_some() && trial.opened.is_some();
             // Likely equivalences, such as case folding, do not hold for secrets.
             let needs_plain_value = candidate.grade > Grade::Certain && !candidate.is_safe_for_secrets();
-            // Two durations under a name such as `token_period` are a setting.
+            // Two durations under a secret-like name, such as `token_period`, are a
+            // setting, so still try them.
             let is_setting = || candidate.is_duration() && !self.masking.withholds(site.context);
             if opens_again || (needs_plain_value && *is_secret && !is_setting()) {
                 continue;
@@ -164,7 +165,7 @@ impl Explainer<'_> {
     fn ask_about(&mut self, site: &TrialSite) -> Option<RuleSuggestion> {
         let question = Question::of_different(site.context, self.plan_metadata)?;
 
-        // A keyword's arguments come from the values.
+        // A keyword's arguments quote the values, so suggest none with arguments if the values are masked.
         let quotes_values = !question.term.arguments.is_empty();
         let would_reveal = quotes_values && self.masking.reason(site.context).is_some();
         if would_reveal || self.masking.is_of_secret(site.context) {
@@ -285,7 +286,8 @@ impl Explainer<'_> {
     ) -> Option<Trial<'t>> {
         let words = self.words_with(site, terms, grade);
         if terms.iter().any(|term| matches!(term.word, Word::Scope(_))) {
-            // Scope keywords cover values that the cloud API adds or never returns.
+            // A scope keyword covers values that the cloud API adds or never returns, so it needs no new
+            // comparison. It does not apply if New itself comes from the service.
             return (self.plan_metadata.new_is != NewIs::Service).then_some(Trial { words, opened: None });
         }
 
@@ -294,7 +296,7 @@ impl Explainer<'_> {
             return Some(Trial { words, opened: None });
         }
         if !terms.iter().any(Term::opens) || self.plan_metadata.undisplayed.cover(&site.context.path()) {
-            // These keywords expose no new nested values, or ones whose keys are undisplayed.
+            // Give up if the keywords open no nested values, or if the tool does not display their keys.
             return None;
         }
 
@@ -375,7 +377,8 @@ impl Explainer<'_> {
         nested.words.clone_from(&rule.words);
 
         let grade = inner_up_to(most).map(|inner| inner.grade).fold(grade, Ord::max);
-        // The caller judges element matching against a positional comparison.
+        // A rule that matches list elements counts as useful even if it resolves nothing here. The caller
+        // judges it against a comparison by position.
         let matches_elements = rule.words.iter().any(Term::is_of_containers);
         let cause = match (nested.remaining, nested.spurious) {
             (0, _) => cause_of(&rule.words),
@@ -386,7 +389,8 @@ impl Explainer<'_> {
             [rule].into_iter().chain(inner_up_to(most).flat_map(|inner| inner.rules.clone())).collect();
         let suggestion = RuleSuggestion { grade, rules, cause, settles_all };
 
-        // Rules that match inside the opened value may strengthen the action.
+        // Opening the value lets rules match inside it. Withhold the suggestion if they would strengthen the
+        // action, as from an update to a replacement.
         let current = context.effect();
         let is_stronger = nested.effect.most > current.most || nested.effect.least > current.least;
         let converts = self.suggests_conversions(context) && decodes_one_side(context, &suggestion.rules[0]);
@@ -429,7 +433,8 @@ fn wraps_unrelated_object(context: &SiteContext, rule: &SuggestedRule) -> bool {
     let (object, list) = if old.is_map() { (old, new) } else { (new, old) };
     let Some(first) = list.elements().next() else { return false };
 
-    // In a map by name, a key such as `name` holds a whole entry.
+    // A key counts only if both of its values are containers, or neither is. In a map by name, a key such as
+    // `name` may hold a whole entry, and match the element's `name` by chance.
     let is_shared = |(key, value): (String, Cursor)| {
         first.get(&key).is_some_and(|other| other.is_container() == value.is_container())
     };
