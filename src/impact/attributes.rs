@@ -77,7 +77,8 @@ impl<'p> ResourceSettings<'p> {
             return Settings::new();
         }
 
-        // Terraform prints every non-empty attribute of a destroyed resource.
+        // Terraform prints every non-empty attribute of a destroyed resource, so there a
+        // missing one is not hidden.
         let prints_all =
             self.omitted() == OmittedMembers::Attributes && values.documents.lifecycle().is_some();
         instance_disks::settings(self.change, values, self.hides_settings() && !prints_all)
@@ -285,7 +286,8 @@ impl Lookup<'_> {
                     Setting::Expression(document.raw(node).to_owned())
                 }]
             }
-            // Blocks are never lists of lists, so the length of `rest` bounds the recursion.
+            // Skip a list directly inside a list. Blocks never nest that way, and `rest`
+            // then bounds the recursion.
             ValueType::List if !matches!(path.0.last(), Some(Step::Index(_))) => document
                 .elements(node)
                 .zip(0..)

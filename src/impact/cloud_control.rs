@@ -46,7 +46,7 @@ pub fn template_type(name: &str) -> Option<String> {
         return Some(known.clone());
     }
 
-    // The catalog may name only the start of a type, as in `DBProxy*`.
+    // The catalog may name only the start of a type, as in `DBProxy*`, so try each prefix with a `*`.
     for (end, _) in spelled.char_indices().skip(service.len() + 2).chain([(spelled.len(), '*')]) {
         if let Some(pattern) = SPELLINGS.get(&format!("{}*", &lowercase[..end])) {
             return Some(pattern.replace('*', &spelled[end..]));

@@ -11,7 +11,8 @@ pub fn deletes_data(script: &str) -> bool {
             ["DROP", "TABLE" | "DATABASE", ..] | ["DROP", "CHANGE", "STREAM", ..] => true,
             ["ALTER", "TABLE", _, actions @ ..] => actions.windows(2).any(|pair| match pair {
                 ["DROP", object] => !HARMLESS_DROPS.contains(object),
-                // A row deletion policy also applies to existing rows.
+                // Adding or changing a row deletion policy (TTL) counts, because it also
+                // applies to existing rows.
                 pair => matches!(pair, ["ADD" | "REPLACE", "ROW"] | ["ADD" | "ALTER", "TTL"]),
             }),
             _ => false,

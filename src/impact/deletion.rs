@@ -42,7 +42,8 @@ pub fn deletion_stake(
         .iter()
         .chain([&matched])
         .any(|each| matches!(each.ending, Ending::Copy | Ending::Recoverable));
-    // Text omits a setting that is null, but so may a copy of it.
+    // A setting that plan text lacks may be null, or just missing from this copy of the text. If the data
+    // could be spared, present a loss as an assumption.
     let may_be_spared = settings.change.has_elided_values()
         && possible.iter().chain([&matched]).any(|each| each.ending != Ending::Deleted);
     let worst = possible
@@ -58,7 +59,7 @@ pub fn deletion_stake(
     {
         let needed = if reuse.ending > Some(ending) { Truth::Maybe } else { Truth::Yes };
         if reuses_name(reuse) >= needed {
-            // Another ending makes the note on the old one false.
+            // If reusing the name changes the ending, drop the note, which describes the old ending.
             let kept_note = if reuse.ending.is_some() { None } else { note };
             note = Some(with_sentence(kept_note, &reuse.note));
             ending = reuse.ending.unwrap_or(ending);
@@ -128,11 +129,13 @@ fn match_guards(
     default: &'static Disposal,
     settings: &ResourceSettings,
 ) -> (&'static Disposal, Vec<&'static Disposal>) {
-    // A safeguard that the input does not show may belong to another type, so only the guards that end in deletion count unseen.
+    // A general guard that spares the data may belong to another type, so evaluate it only if the input shows
+    // one of its settings. Always evaluate a guard that ends in deletion.
     let can_apply = |guard: &&Guard| {
         guard.then.ending == Ending::Deleted || guard.r#if.iter().any(|test| settings.shows(&test.setting))
     };
-    // Most types lack the setting of a general guard. A type's own setting is unknown if it is missing.
+    // If its setting is missing, a general guard does not hold, because most types lack that setting. A guard
+    // of this type may still hold.
     let general = settings.general_guards().filter(can_apply).map(|guard| (guard, Truth::No));
     let specific = type_guards.iter().map(|guard| (guard, Truth::Maybe));
 
@@ -145,7 +148,8 @@ fn match_guards(
         }
     }
 
-    // Another engine has the default ending only if the settings that select it are all shown.
+    // A tool that only borrows this type's name may not share its default ending. Count deletion as possible,
+    // unless the type has guards and the shown settings decide all of them.
     if settings.change.tool.borrows_types && (type_guards.is_empty() || !possible.is_empty()) {
         possible.push(&*DELETED);
     }
@@ -164,7 +168,8 @@ pub fn indirect_stake(resource_type: &ResourceType, settings: &ResourceSettings)
 
     let stakes = resource_type.deletions.iter().filter_map(|(category, deletion)| {
         let holds = evaluate(&deletion.r#if, &deletion.except, resource_type, settings, Truth::No);
-        // A warning that cannot fail a gate needs evidence.
+        // If it is uncertain that any data exists, the warning cannot fail a gate. Give it only if its
+        // condition surely holds.
         let needed = if deletion.holds_data == Some(HoldsData::Perhaps) { Truth::Yes } else { Truth::Maybe };
         (holds >= needed).then(|| Stake {
             holds_data: deletion.holds_data.unwrap_or(category.holds_data),
@@ -234,7 +239,8 @@ fn evaluate_test(
         }
         (Setting::Visible(text), Some(expected)) => (text == *expected).into(),
         (Setting::Visible(text) | Setting::Sensitive(text), None) => is_set(&text).into(),
-        // `"arn:${Primary}"` cannot be empty.
+        // An expression that starts with literal text, such as `"arn:${Primary}"`, cannot
+        // be empty, so it is set.
         (Setting::Expression(json), None) if !json.trim_start_matches('"').starts_with(['$', '{']) => {
             Truth::Yes
         }
@@ -248,7 +254,7 @@ fn evaluate_test(
 fn recovery_days(disposal: &Disposal, settings: &ResourceSettings) -> Option<u32> {
     let Some(name) = &disposal.days_from else { return disposal.days };
     let Some(value) = settings.prior(name).pop() else {
-        // The period may be shorter than the default.
+        // If the input may hide the setting, state no period: it may be shorter than the default.
         return if settings.have_unknown_defaults() { None } else { disposal.days };
     };
 

@@ -34,7 +34,7 @@ pub fn old_object_fate(plan: &ReviewedPlan, id: ChangeId) -> Option<OldObjectFat
         return Some(OldObjectFate::Kept);
     }
 
-    // Plan text hides an unchanged `skip_destroy`.
+    // Plan text hides an unchanged `skip_destroy`, so it cannot tell whether the old object is kept.
     if change.has_elided_values() {
         return None;
     }

@@ -28,7 +28,7 @@ pub fn policy_stake(plan: &ReviewedPlan, id: ChangeId, action: Action) -> Option
         return update_stake(category, update, &settings);
     }
 
-    // A policy that moves to another address is destroyed and created.
+    // A policy that moves to another address is destroyed and created, so compare it with the destroyed one.
     let predecessor = plan.predecessor(id, &|each| plan.parent_names(each));
     let old = predecessor.map_or_else(Vec::new, |old| {
         ResourceSettings::new(&plan.changes()[old], &resource_type, plan.resource_values(old))

@@ -111,7 +111,8 @@ fn group_has_events(plan: &ReviewedPlan, settings: &ResourceSettings) -> Option<
         return Some(HoldsData::Surely);
     }
 
-    // Any other literal name does not show whether its group exists.
+    // Any other literal name does not show whether its group exists. Assume that it may,
+    // unless the whole stack is new.
     has_others.then_some(HoldsData::Perhaps)
 }
 

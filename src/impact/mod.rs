@@ -124,7 +124,8 @@ fn with_uncertain_type((impact, stake): Assessed) -> Assessed {
 
 fn assess_action(plan: &ReviewedPlan, id: ChangeId, action: Action) -> Option<Assessed> {
     let change = &plan.changes()[id];
-    // An object that the user only stops managing matters once its users switch to an empty one.
+    // Assess a forgotten object if a policy retains it. If the user only stops managing it, assess it only
+    // when other resources switch from it to an empty one.
     let is_retained = action == Action::Forget
         && change.old_object == OldObject::Survives
         && (!change.is_removal_requested || plan.is_superseded(id));
@@ -202,7 +203,8 @@ fn assess_type(
     resource_type: &ResourceType,
 ) -> Option<Assessed> {
     let change = &plan.changes()[id];
-    // Provider behavior is predicted only for an action that a tool has yet to apply. In a list, the rules may supply it.
+    // Predict provider behavior only for an action that a tool has yet to apply. A tool's own list of
+    // resources need not state the action, because the rules may supply it.
     let has_action = change.stated.is_some() || change.tool.lists_own_resources;
     let is_planned = has_action && !plan.has_happened(change);
 
@@ -256,7 +258,7 @@ impl<'a> TypedChange<'a> {
         let category = self.category_at_stake();
 
         match self.change.old_object {
-            // The new object has all the content that the configuration supplies.
+            // Report nothing for a kept upload, because the new object has all the configured content.
             OldObject::Survives | OldObject::Managed if self.is_kept_upload() => None,
             OldObject::Survives if self.may_leave_unknown_data() => {
                 let caveat = Some(StakeCaveat::Assumed);
@@ -372,7 +374,7 @@ fn keeps_name(NameReuse { property, within, .. }: &NameReuse, settings: &Resourc
     let has_same_name = compare(&settings.prior(property), &settings.planned(property));
     let Some(place) = within else { return has_same_name };
 
-    // A side that does not state the place uses the provider's, which may be the same.
+    // A side that does not state the place uses the provider's, which may be the same, so assume that it is.
     let (old, new) = (settings.prior(place), settings.planned(place));
     let is_stated = |side: &[Setting]| side.iter().any(|value| value.visible() != Some("null"));
     let has_same_place = if is_stated(&old) && is_stated(&new) { compare(&old, &new) } else { Truth::Yes };

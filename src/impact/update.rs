@@ -33,7 +33,7 @@ pub fn update_stake(
         return None;
     }
 
-    // Hidden elements are the same on both sides.
+    // Drop nulls, and the elements that text hides, which are the same on both sides.
     for values in [&mut old, &mut new] {
         values.retain(|value| value.visible() != Some("null") && *value != Setting::Hidden);
     }
@@ -46,7 +46,8 @@ pub fn update_stake(
         values => values.iter().try_fold(false, |any, value| Some(is_on(value)? || any)),
     };
     let is_loss = match &update.when {
-        // A warning that cannot fail a gate needs evidence.
+        // If it is uncertain that any data exists, the warning cannot fail a gate. Do not give it for values
+        // that cannot be read.
         _ if is_unreadable && update.holds_data == Some(HoldsData::Perhaps) => false,
         LossTrigger::Disabled => is_enabled(&old) != Some(false) && is_enabled(&new) != Some(true),
         LossTrigger::Removed | LossTrigger::RemovedUnlessRenamed if old.is_empty() => false,
@@ -132,12 +133,13 @@ pub fn is_shortened(
     let fallback = update.default_from.as_deref();
     let old_fallback = fallback.and_then(|name| period(settings.prior(name).first()?)).unwrap_or(default);
     let new_fallback = match fallback.and_then(|name| settings.planned(name).into_iter().next()) {
-        // A period that the input hides may be as short as any.
+        // If the input hides the inherited period, assume the shortest.
         Some(Setting::Hidden) => 0.0,
         inherited => inherited.as_ref().and_then(period).unwrap_or(default),
     };
 
-    // Zero means unlimited without a default. With one it is either literal or the default, so assume the worst.
+    // Without a default, a period of zero means unlimited. With one, it is either literal or the default, so
+    // assume the worst: the default in the old value, and zero in the new one.
     let old = periods(old, false, old_fallback);
     let new = periods(new, update.default.is_some(), new_fallback);
     new.iter().zip(&old).any(|(new, old)| new < old)
