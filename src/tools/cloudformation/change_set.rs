@@ -121,7 +121,7 @@ fn read_stack(
         resources.push(resource);
     }
 
-    // A change set lists only the references that cause a change.
+    // A change set lists only the references that cause a change, so assume that any symbol may change.
     let emitter = StackEmitter {
         stack,
         differ: Differ(&|_| Truth::Maybe),
@@ -218,7 +218,7 @@ fn stated_action(change: Record) -> Option<(Action, Truth)> {
         ("Remove", _) => (Action::Delete, Truth::Yes),
         ("Modify" | "SyncWithActual", Some("True" | "true")) => (Action::Replace, Truth::Yes),
         ("Modify", Some("False" | "false")) => (Action::Update, Truth::Yes),
-        // Only CloudFormation's record of the resource changes.
+        // Only CloudFormation's record of the resource changes, so count it as no change.
         ("SyncWithActual", None | Some("False" | "false")) => (Action::NoOp, Truth::Yes),
         ("Modify" | "Dynamic" | "SyncWithActual", _) => (Action::Replace, Truth::Maybe),
         _ => return None,
@@ -263,7 +263,8 @@ fn read_detail(detail: Record, resource: &mut Transition, sides: &mut [Definitio
         }
     }
 
-    // Masked, truncated and dynamic values can look equal although they change.
+    // This property is listed as changed, but masked, truncated and dynamic values can look equal. Make
+    // masked parts unknown, and the whole new value if it still equals the old one.
     let [old, new] = sides.each_ref().map(|side| side.properties.get(&name));
     if is_first && is_property && (resource.has_values || !old.is_absent()) {
         let unmasked = new.rewrite(&|value| value.scalar()?.contains("****").then_some(Expr::Unknown));

@@ -64,7 +64,8 @@ impl ChangedDeclaration {
         let mut sides = self.sides.clone();
         let mut paths = Vec::new();
         for (leaf, _) in self.masked_leaves().filter(|(_, mask)| *mask != Mask::None) {
-            // A path would hide the whole row, and with it the leaf's siblings.
+            // If the leaf's parent is added or removed, one row shows that parent whole. Redact the leaf in
+            // place, because masking its path would hide that row, with the leaf's siblings.
             let is_part_of_row = leaf
                 .keys
                 .split_last()
@@ -84,9 +85,10 @@ impl ChangedDeclaration {
     pub fn distinctive_secrets(&self) -> Vec<Expr> {
         let is_value = |leaf: &LeafPair| match self.kind {
             Declaration::Parameter => leaf.keys == ["Default"],
-            // Their calls also have names and keys as operands.
+            // Take no secrets from a condition or rule, whose operands also include names and keys.
             Declaration::Condition | Declaration::Rule => false,
-            // A mapping named `Secrets` can also have a region.
+            // A mapping named `Secrets` can also hold a region, so take only the values
+            // that change or have a secret's name.
             _ => leaf.differs() || leaf.keys.last().is_some_and(|key| NameKind::of(key).is_secret()),
         };
         let masked = self.masked_leaves().filter(|(leaf, mask)| *mask == Mask::Credential && is_value(leaf));

@@ -45,7 +45,7 @@ impl Formatter<'_> {
     pub fn shown(self, value: &Expr) -> Expr {
         value.rewrite(&|inner| match inner {
             Expr::Call(..) | Expr::Concat(_) if has_objects(inner) => {
-                // With a line break after the key, even a short value gets a line diff.
+                // Add a line break after the first key, so that even a short value is shown as a line diff.
                 Some(Expr::Text(self.tree(inner).to_json().replacen("}\":", "}\":\n", 1)))
             }
             Expr::Call(..) | Expr::Concat(_) | Expr::Parameter(_) => Some(Expr::Text(self.string(inner))),

@@ -119,7 +119,7 @@ impl<'i> CallInliner<'i> {
     /// Takes the parts that have a placeholder from `redacted`, and the others from `value`, where calls are
     /// still calls.
     fn merged(&self, value: &Expr, redacted: &Expr) -> Expr {
-        // A key is missing if it has a credential itself.
+        // A key that contains a credential was itself redacted, so `redacted` lacks it. Hide its value too.
         let hidden = Expr::Text(PLACEHOLDER.to_owned());
         match (value, redacted) {
             (Expr::Map(fields), Expr::Map(others)) => {
@@ -191,8 +191,8 @@ impl<'i> CallInliner<'i> {
         let text = value.scalar()?;
         let credentials = self.credentials.get_or_init(|| self.whole_credentials());
 
-        // Under a name such as `Password`, a whole call or document is the credential, and each of its values
-        // counts.
+        // Under a name such as `Password`, a whole call or document is the credential, so hide a scalar that
+        // equals any value inside it.
         let json = value.to_json();
         if text.len() >= MIN_COPY_LENGTH && credentials.iter().any(|credential| has_value(credential, &json))
         {

@@ -50,7 +50,8 @@ impl Shortener<'_> {
 
     fn shorten_edit(&self, sides: [&Expr; 2]) -> [Expr; 2] {
         let has_same_lookups = lookups(sides[0]) == lookups(sides[1]);
-        // An element whose call stays the same would lose its row.
+        // Do not shorten the lookups of an edited mapping inside a list. An element would become the same
+        // call on both sides, and lose its row.
         let may_shorten_edit = has_same_lookups && sides[0].items().is_empty();
         let is_printed = |mapping: &str| match self.changed_mapping(mapping) {
             Some(changed) => changed.is_printed_in_full() && (may_shorten_edit || !changed.is_edit()),
@@ -101,7 +102,7 @@ pub fn without_candidates(value: &Expr, is_printed: &dyn Fn(&str) -> bool) -> Ex
             return None;
         }
 
-        // The candidates are followed by the unknown keys, and then by any default.
+        // The arguments are the candidates, the unknown keys, and any default. Skip the candidates.
         let mut rest = argument.items().iter().skip(1).map(|each| without_candidates(each, is_printed));
         let mut arguments = vec![Expr::Literal(lookup.mapping.clone())];
         for key in &lookup.known_keys {

@@ -139,7 +139,7 @@ impl StackEmitter<'_> {
     fn describe(&self, resource: &Transition) -> ResourceChange {
         let construct_path =
             if resource.action == Action::NoOp { None } else { resource.latest().construct_path() };
-        // The old type determines which data is at stake.
+        // If the type changes, report the old one, which determines the data at stake.
         let r#type = resource.old.as_deref().unwrap_or(resource.latest()).r#type.clone();
 
         ResourceChange {

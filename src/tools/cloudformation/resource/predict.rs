@@ -204,7 +204,8 @@ fn possible_removal(mut kept: Transition) -> Transition {
 
 /// Whether `Fn::GetAtt` returns another value after the update, or `Ref` if `attribute` is empty.
 pub fn reference_change(target: &Transition, attribute: &str) -> Truth {
-    // A reference is valid only while its target exists.
+    // A reference is valid only while its target exists, so disregard a condition that adds or removes the
+    // target, and consider only how it changes if it is kept.
     let Some(target) = target.if_kept().filter(|kept| kept.action != Action::NoOp) else { return Truth::No };
     if is_api_id(target, attribute) {
         return Truth::No;
@@ -215,7 +216,8 @@ pub fn reference_change(target: &Transition, attribute: &str) -> Truth {
     let direct = change_of(attribute.split('.').next().unwrap_or_default());
     let derived = behavior.attribute_source(attribute).map_or(Truth::No, change_of);
 
-    // A nested stack or a handler can return other attributes after any update.
+    // A nested stack or a custom resource's handler can return other attributes after any update, so even an
+    // update in place may change their `Fn::GetAtt`.
     let is_from_handler = target.latest().is_custom()
         && !target.changed.is_empty()
         && behavior.attribute_source(attribute).is_none();
@@ -264,7 +266,8 @@ pub fn dependency_order(resources: &Transitions) -> (Vec<usize>, Vec<usize>) {
     let mut nearly_ready: Vec<usize> =
         (0..count).filter(|index| waiting[*index] == detached[*index]).collect();
     for next in 0..count {
-        // A SAM resource stands for several, so a cycle through it need not be one after expansion.
+        // If only cycles remain, break one at a SAM resource. It expands to several resources, so the cycle
+        // need not exist after expansion.
         if next == order.len() {
             let mut candidates = std::iter::from_fn(|| nearly_ready.pop()).chain(&mut apis);
             let Some(first) = candidates.find(|index| waiting[*index] > 0) else { break };

@@ -31,7 +31,7 @@ const SAME_TYPE: Clue = |_, _| Some(String::new());
 const CLUES: [(Clue, Grade); 7] = [
     (|_, resource| resource.custom_name(), Grade::Certain),
     (|search, resource| Some(search.content(resource)? + construct_id(resource)?), Grade::Likely),
-    // Equal settings say nothing about a generated value.
+    // Pair by equal settings, except for types that generate a value, which may differ despite them.
     (
         |search, resource| {
             let is_generated = ATTRIBUTES.is_generated(&resource.latest().r#type);
@@ -131,7 +131,7 @@ impl<'t> RenameSearch<'t> {
         let all = &self.resources.all;
         for [removed, created] in self.groups(clue) {
             let (&[from], &[to]) = (&removed[..], &created[..]) else { continue };
-            // A guess is useful only if keeping the logical ID would keep the resource.
+            // Accept a guessed pair only if keeping the logical ID would keep the resource.
             if grade == Grade::Ask && !self.is_compatible(&all[from], &all[to]) {
                 continue;
             }

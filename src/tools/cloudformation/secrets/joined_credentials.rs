@@ -27,7 +27,7 @@ pub fn joined_credentials(value: &Expr) -> Vec<Expr> {
         }
     });
 
-    // A path or an ARN only refers to a secret.
+    // Keep only distinctive credentials. Drop a path or an ARN, which only refers to a secret.
     found.retain(|each| {
         each.scalar().is_some_and(is_distinctive) && !credentials_of(each, NameKind::Credential).is_empty()
     });
@@ -43,7 +43,8 @@ fn add_credentials(parts: &[Expr], found: &mut Vec<Expr>) {
         let end = start + part.scalar().unwrap_or(MARKER).len();
         match part.scalar() {
             None if words.iter().any(|word| word.contains(&start)) => add_results(part, found),
-            // In a URL, a call for the user name separates a literal password from the scheme.
+            // Also take a literal that is a credential only in the joined text, such as the password in a URL
+            // whose user name is a call.
             Some(text) if !words.is_empty() && credentials(text).is_empty() => {
                 let inside = words.iter().filter(|word| start <= word.start && word.end <= end);
                 found.extend(inside.map(|word| Expr::Text(joined[word.clone()].to_owned())));

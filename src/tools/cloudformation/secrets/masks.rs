@@ -68,7 +68,7 @@ impl DeclarationMasks {
     }
 
     fn add_template(&mut self, template: &Expr) {
-        // A resource can also be inside a loop.
+        // Search at any depth, because a resource can also be inside a loop.
         template.get("Resources").visit(&mut |inner| {
             if let Some(r#type) = inner.get("Type").scalar().filter(|name| name.contains("::")) {
                 self.add_uses(r#type, inner.get("Properties"));
@@ -148,7 +148,8 @@ impl DeclarationMasks {
         }
         self.credentials.extend(credentials_of(&with_markers(properties), NameKind::Plain));
 
-        // Inside a marked text, the keys of such an object are lost.
+        // `with_markers` flattens a call inside a string to its text, which loses the keys of an
+        // `Fn::ToJsonString` object. So also search each such object by itself.
         properties.visit(&mut |inner| {
             if matches!(inner, Expr::Call(function, ..) if function == "Fn::ToJsonString") {
                 self.credentials.extend(credentials_of(&with_markers(inner), NameKind::Plain));
@@ -287,7 +288,7 @@ fn mask_repeated_default(leaves: &[LeafPair], masks: &mut [Mask]) {
 /// Whether a leaf has a string that only its uses could reveal as a credential. A parameter of type `Number` may
 /// write its default as a string.
 fn may_be_secret(declaration: Declaration, leaf: &LeafPair, sides: [&Expr; 2]) -> bool {
-    // The other values have names, which say what they hold.
+    // Skip the other declarations: their values have names, which say whether they are credentials.
     if !matches!(declaration, Declaration::Parameter | Declaration::Condition | Declaration::Rule) {
         return false;
     }

@@ -38,7 +38,8 @@ fn keeps_secret_lines([old, new]: [&Expr; 2], parameters: &StackParameters) -> b
             _ => false,
         },
         _ if is_multi_line(old) && is_multi_line(new) => {
-            // A branch without the parameter may be the secret's fallback.
+            // Require the same secret lines in the same places, and at least one. An edited branch without
+            // the parameter may be the secret's fallback, so it stays hidden.
             let [old, new] = [old, new].map(|text| with_secret_marks(text, parameters));
             let lines = secret_lines(&old);
             !lines.is_empty() && lines == secret_lines(&new) && !moves_secret_line(&old, &new)

@@ -61,7 +61,8 @@ pub fn causes(
         causes.push(cause);
     }
 
-    // A parameter's type or constraint can reject the deployed value, although no resource changes.
+    // Also report an edited parameter that no changed resource uses: its new type or constraint can reject
+    // the deployed value.
     for parameter in declarations.iter().filter(|each| each.kind == Declaration::Parameter && each.is_edit())
     {
         let cause = parameter.diagnostic();

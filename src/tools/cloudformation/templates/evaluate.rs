@@ -121,7 +121,7 @@ impl<'t> Evaluator<'t> {
     /// Evaluates the value of a key. Free-form JSON keeps its types and nulls.
     fn member(&self, key: &str, node: Cursor) -> Expr {
         let is_container = matches!(node.kind(), NodeKind::Map | NodeKind::List);
-        // The keys at depth 1 are resource attributes, such as `Properties` itself.
+        // Do not take a key at depth 1 for free-form JSON: it is a resource attribute, such as `Properties`.
         if !is_container || self.is_in_json.get() || self.depth.get() == 1 || !may_hold_json(key) {
             return self.evaluate(node);
         }
@@ -169,7 +169,8 @@ impl<'t> Evaluator<'t> {
         }
 
         Expr::map(&mut members.map(|(key, value)| {
-            // A resource is at depth 1, and its `Properties` at depth 2.
+            // Attribute the edits that this value uses to its key, if that is a resource attribute (depth 1)
+            // or a top-level property (depth 2).
             if self.depth.get() <= 2 {
                 self.enter(&key);
             }

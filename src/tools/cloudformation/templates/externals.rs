@@ -188,7 +188,8 @@ fn resolve_output(
         return Resolution::MayChange(is_same_call.then(reason));
     }
 
-    // An export cannot change while a stack imports it.
+    // If the producer's output was not found exactly, record the assumption that it keeps its value.
+    // `Fn::ImportValue` needs none, because an export cannot change while a stack imports it.
     if let Expr::Call(function, argument, _) = &calls[NEW]
         && function != "Fn::ImportValue"
         && !is_exact(&new)

@@ -57,7 +57,7 @@ fn doubtful_parameters(arguments: &StackArguments, templates @ [old, new]: [Curs
         return Vec::new();
     };
 
-    // The evaluator reports which of its edits a value uses.
+    // Pass the assumed parameters to the evaluator as edits, so that it reports which of them each key uses.
     let mut assumed = BTreeSet::new();
     assumed.extend(arguments.assumed.iter().map(|name| (Declaration::Parameter, name.clone())));
     let bindings = &StackParameters::new(templates, arguments).bindings[OLD];
@@ -69,14 +69,15 @@ fn doubtful_parameters(arguments: &StackArguments, templates @ [old, new]: [Curs
 
     let mut names = Vec::new();
     for lookup in evaluated_lookups(old, &evaluator) {
-        // With a default, any key can be deployed.
+        // Skip a lookup with a fourth argument, a default, because any key is then valid.
         let [mapping, first, second] = *lookup.elements().as_slice() else { continue };
         let keys = [mapping, first, second].map(key_of);
 
         let is_doubtful = if has_entry(&old_mappings, &keys) {
             adds_entry([&old_mappings, &new_mappings], &[&old_mappings], &keys)
         } else {
-            // If the same lookup fails in both templates, it is probably never evaluated.
+            // The old mappings lack the entry, so doubt the values, unless the same lookup also fails in the
+            // new template. It is then probably never evaluated.
             has_entry(&new_mappings, &keys) || !has_lookup(new, lookup)
         };
         if is_doubtful {
@@ -111,7 +112,7 @@ fn evaluated_lookups<'t>(template: Cursor<'t>, evaluator: &Evaluator) -> Vec<Cur
         pending.extend(value.entries().map(|(_, member)| member));
     }
 
-    // The parameters of the conditions are no part of any key.
+    // Discard the parameters that the conditions used, so that they are not attributed to a lookup's key.
     evaluator.take_used_edits();
     lookups
 }

@@ -109,7 +109,8 @@ fn supplied_arguments(
 ) -> StackArguments {
     let TemplateContext { parameters, old_parameters, .. } = context;
     let mut arguments = StackArguments::default();
-    // A changed declaration suggests that the value changes too, so the new value says nothing about the deployed one.
+    // If a parameter's declaration changes, its value probably does too, so do not assume
+    // that the new value is deployed.
     let redeclared = redeclared(templates.each_ref().map(Template::root));
     let mut kept = parameters.clone();
     kept.retain(|name, _| !redeclared.contains(name));
@@ -325,7 +326,8 @@ impl<'p> StackPredictor<'p> {
             return Some(interface);
         }
 
-        // The URL of a CDK asset has a content hash. Any other URL can serve a new template.
+        // Report the unread templates, unless the stack is an unchanged CDK asset, whose URL has a content
+        // hash. Any other URL can serve a new template.
         if resource.action != Action::NoOp || resource.latest().asset_path().is_none() {
             let message = "the templates of nested stacks were not read";
             let note = "Review a change set created with `--include-nested-stacks` instead. With the CDK, you can also compare two `cdk.out` folders.";

@@ -84,7 +84,7 @@ impl Template {
 
     fn problem(&self) -> Option<Problem> {
         let root = self.root();
-        // The CDK omits `Resources` from an empty stack.
+        // The CDK omits `Resources` from an empty stack, so accept that if all keys are template sections.
         let is_empty_stack =
             || root.is_map() && root.members().all(|(key, _)| SECTIONS.contains(&key.as_str()));
         if !root.get("Resources").map_or_else(is_empty_stack, Cursor::is_map) {

@@ -11,7 +11,8 @@ use std::collections::BTreeSet;
 pub fn unexpanded(templates: [Cursor; 2], resources: &Transitions, has_transform: bool) -> Option<Problem> {
     let modules = resources.all.iter().filter(|each| each.latest().r#type.ends_with("::MODULE"));
     let modules: Vec<String> = modules.map(|each| each.id.clone()).collect();
-    // The behavior of a SAM API says nothing about the resources that it generates, even if `Transform` is missing.
+    // A SAM API counts as unexpanded even if `Transform` is missing. Its own behavior is known, but not that
+    // of the resources that it generates.
     let has_sam_api = resources.all.iter().any(|each| each.latest().behavior().is_sam_api());
     if modules.is_empty() && !has_transform && !has_sam_api {
         return None;

@@ -124,7 +124,7 @@ impl<'s> StackUpdate<'s> {
             changed_exports: self.changed_exports(),
             imports: [self.imports(|each| &each.old), self.imports(|each| &each.new)],
             changed: self.differing_outputs(old, new),
-            // An output differs from itself if a symbol in it may change.
+            // Comparing the new outputs with themselves finds those that use a symbol that may change.
             unstable: self.differing_outputs(new, new),
             changed_parameters: self.changed_ssm_parameters(),
             location: self.location,
@@ -156,7 +156,8 @@ impl<'s> StackUpdate<'s> {
                 && let Some(old) = &resource.old
                 && old.behavior().is_ssm_parameter()
             {
-                // A generated name matches only names that are unknown too.
+                // Without `Name`, the name is generated. Use an empty one, which matches
+                // only names with unknown parts.
                 let name = old.properties.fields().get("Name").cloned().unwrap_or(Expr::Text(String::new()));
                 changed.push((resource.id.clone(), name));
             }
@@ -209,7 +210,7 @@ fn report_evaluation(
     evaluators: &[Evaluator; 2],
     problems: &mut Vec<Problem>,
 ) {
-    // A transform may define what the template references.
+    // Report undefined references only if nothing is unexpanded, because a transform may define them.
     let has_transform = evaluators.iter().any(Evaluator::has_transform);
     let unexpanded = transforms::unexpanded(templates, resources, has_transform);
     problems.extend(unexpanded.or_else(|| unresolved_references(resources)));

@@ -174,14 +174,16 @@ fn path_in_stack<'p>(stack: Option<&str>, path: &'p str) -> &'p str {
 /// Records which properties change and which force replacement, and makes the action a replacement if any
 /// may.
 fn read_causes(resource: &mut Transition, tree: &PropertyTree, facts: Option<&FactLookup>) {
-    // The CDK shows an update for any custom resource, but its handler decides.
+    // The CDK shows an update for any custom resource, but its handler may replace it, so treat its changed
+    // properties as possible causes.
     let r#type = resource.latest().r#type.clone();
     let is_custom = resource.latest().is_custom();
     let behavior = resource.latest().behavior();
     let mut has_correction = false;
     for (name, stated) in &tree.changed {
         resource.changed.insert((*name).to_owned(), Truth::Yes);
-        // "Requires replacement" can be the answer of a change set, so it is never corrected.
+        // Correct only "may cause replacement" for a property that is known to be mutable. "Requires
+        // replacement" can be the answer of a change set, so it stands.
         if *stated == Truth::Maybe && is_corrected_to_mutable(&r#type, name) {
             has_correction = true;
             continue;
@@ -201,7 +203,8 @@ fn read_causes(resource: &mut Transition, tree: &PropertyTree, facts: Option<&Fa
         add_schema_causes(resource, tree, facts, &r#type);
     }
 
-    // The header omits replacements that the CDK cannot predict, and its end may be cut off.
+    // If a property may force replacement, override the action in the resource's header. That omits
+    // replacements that the CDK cannot predict, and its end may be cut off.
     if let Some(chance) = resource.forced_by.iter().map(|(_, chance)| *chance).max() {
         resource.chance =
             if resource.action == Action::Replace { resource.chance.max(chance) } else { chance };

@@ -92,14 +92,15 @@ impl<'t> TreeParser<'t> {
         while let Some(line) = parser.lines.first() {
             let branch = Branch::parse(&line.text);
             if let Some((branch, property)) = branch.and_then(|branch| Some((branch, branch.property()?))) {
-                // Without the header between them, these may be the properties of two resources.
+                // A property after the last branch (`└─`) is damage: it may belong to a
+                // resource whose header is lost.
                 parser.expect(!is_closed || parser.tree.changed.is_empty());
                 parser.advance();
                 parser.property(branch, property);
                 is_closed = branch.is_last;
                 is_after_blank = false;
             } else {
-                // A blank line ends the section, and log output may follow it.
+                // Skip log output after the blank line that ends the section. Any other line here is damage.
                 is_after_blank |= is_blank(line);
                 parser.position = line.span();
                 parser.expect(is_after_blank && branch.is_none() && !is_abbreviation(&line.text));
@@ -150,7 +151,8 @@ impl<'t> TreeParser<'t> {
     fn property(&mut self, branch: Branch, (mark, name, chance): (char, &'t str, Truth)) {
         self.keys = vec![name];
         self.is_padded = branch.text.ends_with([' ', '\t']);
-        // Such a fragment does not show how keys nest.
+        // If a nested key is in the same column as its property, the text does not show how
+        // keys nest. Record that as damage.
         self.expect(self.branch().is_none_or(|next| next.column != branch.column || next.key().is_none()));
         let sides = if mark == '~' { self.difference(branch) } else { one_side(mark, self.whole_value()) };
         self.tree.changed.push((name, chance));
@@ -200,7 +202,8 @@ impl<'t> TreeParser<'t> {
     fn scalars(&mut self, parent: Branch, first: Branch<'t>) -> Option<Sides> {
         let value =
             |branch: Branch<'t>, wanted: char| marked(branch.text).filter(|(mark, _)| *mark == wanted);
-        // A removed property looks like an old value, but no new value follows it.
+        // A `[-]` line without a following `[+]` is an old value only if it is indented below its parent.
+        // Otherwise, it is the next property, which is removed.
         let mut later = self.lines.iter().filter_map(|line| Branch::parse(&line.text)).skip(1);
         let new = later.next().filter(|next| next.is_last).and_then(|next| value(next, '+'));
         if new.is_none() && first.column <= parent.column {
@@ -222,7 +225,8 @@ impl<'t> TreeParser<'t> {
         self.advance();
         let end = self.lines.iter().position(|line| Branch::parse(&line.text).is_some());
         let mut rest = &self.lines[..end.unwrap_or(self.lines.len())];
-        // After the last value, the blank line that ends the section may be followed by log output.
+        // If a blank line follows the last value, it ends the section. The rest is log
+        // output, not more of the string.
         let is_last = end.is_none() && !is_multiline;
         let ends_section = is_last && rest.first().is_some_and(is_blank);
         if ends_section || rest.iter().all(is_blank) {
@@ -265,7 +269,8 @@ impl<'t> TreeParser<'t> {
             let values = if mark == '~' { self.difference(branch) } else { one_side(mark, self.omitted()) };
             self.keys.pop();
 
-            // An excerpt of the arguments stands for the whole call.
+            // If a function's arguments are printed only in part, return that excerpt in
+            // place of the whole call.
             if is_function(key) && branch.is_last && values.iter().any(is_excerpt) {
                 return values;
             }

@@ -16,7 +16,8 @@ pub fn named_sides(mark: char, entry: &str) -> Option<(&str, [Expr; 2])> {
     let sides = match mark {
         '+' => [Expr::Absent, parse_json(text)?],
         '-' => [parse_json(text)?, Expr::Absent],
-        // A quote inside a string is escaped.
+        // Split at `} to {"`. The same text inside a JSON string does not match, because
+        // its quote is escaped.
         _ => {
             let (old, new) = text.split_at(text.find("} to {\"")? + 1);
             [parse_json(old)?, parse_json(&new[" to ".len()..])?]

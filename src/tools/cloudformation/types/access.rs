@@ -53,7 +53,8 @@ pub fn attaching_holders(
                 return Some(false);
             };
             let is_listed = list.items().iter().any(is_policy);
-            // A condition may decide.
+            // The answer is unknown if the policy is only inside a call such as `Fn::If`,
+            // where a condition decides.
             (holder.has_values && is_listed == list.contains(&is_policy)).then_some(is_listed)
         };
         let before = attaches(holder.old.as_deref().filter(|_| holder.action != Action::Create))?;

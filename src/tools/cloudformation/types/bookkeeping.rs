@@ -26,7 +26,8 @@ pub fn is_cdk_declaration(kind: Declaration, name: &str, sides: &[Expr; 2]) -> b
 }
 
 fn is_cdk_parameter(name: &str, [old, new]: &[Expr; 2]) -> bool {
-    // Another default is a decision, such as another bootstrap qualifier.
+    // A changed default, such as another bootstrap qualifier, is the user's decision, so it
+    // is not bookkeeping.
     if !old.is_absent() && !new.is_absent() && old.get("Default") != new.get("Default") {
         return false;
     }

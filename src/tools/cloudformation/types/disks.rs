@@ -22,7 +22,7 @@ pub fn settings_of(behavior: TypeBehavior, mappings: &Expr) -> Settings {
 
     let is_root = |mapping: &Expr| roots.contains(mapping.get("DeviceName"));
     let mut deletes_data = Truth::No;
-    // Includes the mappings in each branch of a function.
+    // Visit nested values too, to include the mappings in each branch of a function such as `Fn::If`.
     mappings.visit(&mut |value| {
         if !is_root(value) {
             deletes_data = deletes_data.max(deletes_volume(value));
@@ -36,7 +36,7 @@ pub fn settings_of(behavior: TypeBehavior, mappings: &Expr) -> Settings {
     });
     let is_unreadable = matches!(mappings, Expr::Unknown | Expr::Text(_));
     if deletes_data > Truth::No || is_unreadable {
-        // An empty setting is unknown.
+        // If the deletion is only possible, store an empty value, which the guards read as unknown.
         let value = if is_certain { "true" } else { "" };
         settings.insert(DELETES_DATA_DISK.into(), value.into());
     }

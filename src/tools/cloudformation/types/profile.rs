@@ -28,7 +28,7 @@ pub static PROFILE: ToolProfile = ToolProfile {
     pins_addresses: true,
     compares_configurations: true,
     is_bookkeeping,
-    // An output has no type.
+    // An empty type name means an output, which has no template form.
     template_form: |name| (!name.is_empty()).then_some(TemplateForm::Declared),
     mark_row,
     access_role,

@@ -178,7 +178,7 @@ pub fn cleanup_target<'r>(handler: &Transition, resources: &'r Transitions) -> O
     let is_tagged = state.as_ref()?.properties.contains(&|value| value.scalar() == Some(tag));
     let is_triggered = handler.action == Action::Delete || handler.changed.contains_key(property);
     let is_lost_anyway = target.destroys() && target.retention == Retention::Delete;
-    // Handlers that predate the tag empty their target unconditionally.
+    // If the old target lacks the tag, assume a handler that predates it, and empties its target regardless.
     let checks_tag = target.old.as_ref()?.properties.contains(&|value| value.scalar() == Some(tag));
     Some((&target.id, is_triggered && (is_tagged || !checks_tag) && !is_lost_anyway))
 }

@@ -38,7 +38,8 @@ pub fn construct_name<'r>(resource: &'r Transition) -> Option<&'r str> {
     }
     let scope = scope(resource)?;
 
-    // A stage or a parent stack adds more segments. A generated logical ID starts with the first one inside the stack.
+    // A stage or a parent stack adds leading segments to the path. Find the first segment inside the stack,
+    // which is the one that a generated logical ID starts with.
     let mut tails = scope.match_indices('/').map(|(at, _)| &scope[at + 1..]);
     let below_first = tails.clone().next().unwrap_or(scope);
     Some(tails.find(|tail| starts_logical_id(tail, &resource.id)).unwrap_or(below_first))

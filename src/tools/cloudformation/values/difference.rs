@@ -46,7 +46,7 @@ impl Differ<'_> {
                 };
                 self.with_dynamic_references(chance, old, new)
             }
-            // Most resources share one definition between both sides.
+            // Shortcut for the many resources whose sides share one definition: no keys need matching.
             (Map(fields), _) if std::ptr::eq(old, new) => {
                 fields.values().map(|value| self.differs(value, value)).max().unwrap_or_default()
             }
@@ -70,7 +70,7 @@ impl Differ<'_> {
                 self.lookups_differ(before.items(), after.items())
             }
             (Call(name, old, _), Call(other, new, _)) if name == other => self.calls_differ(name, old, new),
-            // An export always has a value.
+            // An export always has a value, so adding or removing an import is certainly a change.
             (Absent, Call(name, ..)) | (Call(name, ..), Absent) if name == "Fn::ImportValue" => Truth::Yes,
             (one, List(items)) | (List(items), one) if has_several(items) && is_string(one) => Truth::Yes,
             (Call(..), _) | (_, Call(..)) => Truth::Maybe,
@@ -106,7 +106,7 @@ impl Differ<'_> {
         let mut chance = Truth::No;
         for (name, before) in &before {
             let Some(after) = after.get(name) else { continue };
-            // If all items equal the first one on the other side, all pairs are equal.
+            // Compare each item only with the first one on the other side. If those are equal, all pairs are.
             let pairs = before.iter().map(|item| (*item, after[0]));
             for (old, new) in pairs.chain(after.iter().map(|item| (before[0], *item))) {
                 let fields = old.keys_with(new).filter(|field| *field != key);

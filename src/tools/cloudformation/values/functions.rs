@@ -4,7 +4,7 @@ use super::value::{Expr, Label};
 
 pub fn join(separator: &Expr, list: &Expr) -> Option<Expr> {
     let Expr::List(items) = list else { return None };
-    // An item that turns out to be `AWS::NoValue` takes its separator with it.
+    // If an item may be `AWS::NoValue`, the result is unknown, because its separator would vanish with it.
     if separator.scalar() != Some("") && list.contains(&Expr::is_absent) {
         return None;
     }

@@ -12,7 +12,7 @@ use json_diff::json::Decimal;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub fn quote_respelled_numbers(old: &mut Expr, new: &mut Expr) {
-    // The rows of a list may pair any two of its elements.
+    // Compare two lists as wholes, not only index by index, because a row may pair any two of their elements.
     let are_comparable =
         matches!((&*old, &*new), (Expr::Literal(_), Expr::Literal(_)) | (Expr::List(_), Expr::List(_)));
     if are_comparable {

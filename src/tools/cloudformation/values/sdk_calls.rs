@@ -44,7 +44,7 @@ pub fn makes_unknown_call(resource: &Transition) -> bool {
         return new.r#type == DEFAULT_TYPE || text_of(update).contains("\"action\"");
     }
 
-    // Only a whole definition, which has its handler, shows that there is no such call.
+    // No `Update` is visible. If `ServiceToken` is missing too, the definition is partial and may hide one.
     new.r#type == DEFAULT_TYPE && new.properties.get("ServiceToken").is_absent()
 }
 

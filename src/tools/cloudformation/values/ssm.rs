@@ -51,7 +51,7 @@ pub fn latest_references(string: &Expr) -> Vec<Expr> {
         }
     }
 
-    // A function that was not evaluated may supply the rest.
+    // If `}}` is missing, an unevaluated function may supply the rest. Keep the name only if it is public.
     names.extend(unclosed.map(Expr::concat).filter(|name| public_path(name).is_some()));
     names
 }

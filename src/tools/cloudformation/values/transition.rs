@@ -75,7 +75,8 @@ impl Definition {
             match key.as_str() {
                 "Type" | "Condition" => {}
                 "Properties" if matches!(value, Expr::Map(_)) => properties = value,
-                // A function computes all properties, so any of them may change.
+                // If a function computes all properties, any of them may change. Store it as one
+                // pseudo-property.
                 "Properties" => {
                     properties = Expr::map(&mut std::iter::once(("Fn::Properties".to_owned(), value)));
                 }
