@@ -166,7 +166,7 @@ describe("the suggested rules", () => {
     const hint = (label: string, keyword: string, sameIf: string | null) => ({
       label,
       text: [keyword],
-      suggested: { rules: [{ path: "args[*]", rule: [keyword], sameIf }], left: 0 },
+      rules: [{ path: "args[*]", rule: [keyword], sameIf }],
     });
     const guess = hint("To treat as equal", "case-insensitive", "the service ignores case");
     const supported = { ...hint("Suggested rule", "integer", null), pattern: "args[*]" };
