@@ -27,9 +27,8 @@ test("an unnamed resource has a title, and nothing is said about its type or its
   await inspector.show(FORCING);
   await inspector.open();
   expect(await inspector.texts(".address")).toEqual(["Pasted lines"]);
-  expect((await inspector.texts(".plan-summary, #list")).join()).not.toMatch(
-    /unknown|1 to replace|relative/i,
-  );
+  const visible = await page.locator(".plan-summary, #list").allInnerTexts();
+  expect(visible.join()).not.toMatch(/unknown|1 to replace|relative/i);
 });
 
 test("data loss is stated below the note", async () => {
