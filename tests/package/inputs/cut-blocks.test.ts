@@ -72,6 +72,11 @@ test.each([
     expect(toText(review(text), { verbose })).toContain("may be a replacement");
 });
 
+test("a gap that joins two objects loses neither of their values", () => {
+  const text = step("update", "~ warp: {", "    ~ zone: 1 => 2", "...", "    - zone: 2", "  }");
+  expect(paths(text)?.sort()).toEqual(["warp.zone", "warp?.zone"]);
+});
+
 test("a cut value that does not change gets no row", () => {
   expect(paths(step("update", "~ size: 1 => 2", "  warp: {"))).toEqual(["size"]);
 });

@@ -62,9 +62,13 @@ pub fn parse<'t>(
         first_damage: None,
         too_deep: None,
     };
-    let properties = unnamed::in_object(parser.children(None, false));
+    let mut properties = parser.children(None, false);
+    if parser.first_damage.is_some() {
+        properties = unnamed::without_repeats(properties);
+    }
+
     plan.report_too_deep(parser.too_deep);
-    (properties, parser.first_damage)
+    (unnamed::in_object(properties), parser.first_damage)
 }
 
 /// Recognizes a changed property without its header.
@@ -297,6 +301,7 @@ impl<'t> PropertyParser<'_, 't> {
             return PropertyValue::Omitted;
         }
 
+        let children = unnamed::without_repeats(children);
         // A list has no place for a child whose index is unknown.
         let is_list = is_list && !has_unnamed(&children);
         let children = if is_list { children } else { unnamed::in_object(children) };

@@ -9,11 +9,29 @@
 
 use super::properties::{PrintedProperty, PropertyValue};
 use crate::model::UNNAMED;
+use std::collections::BTreeSet;
 
 /// Returns an unnamed list if all keys are indexes, and otherwise an unnamed object.
 pub fn parent_of(children: Vec<PrintedProperty>) -> PrintedProperty {
-    let is_list = children.iter().all(is_element);
-    container(children, is_list)
+    if children.iter().all(is_element) {
+        container(children, true)
+    } else {
+        container(in_object(without_repeats(children)), false)
+    }
+}
+
+/// Gives each repeated name a parent of its own. A gap can join two objects, and one value would hide the other.
+pub fn without_repeats(properties: Vec<PrintedProperty>) -> Vec<PrintedProperty> {
+    let mut names = BTreeSet::new();
+    let mut distinct: Vec<PrintedProperty> = Vec::new();
+    for property in properties {
+        let is_new_half = property.marker == "+"
+            && distinct.last().is_some_and(|last| last.key == property.key && last.marker == "-");
+        let has_name = property.key != UNNAMED && !is_element(&property);
+        let is_repeated = has_name && !names.insert(property.key) && !is_new_half;
+        distinct.push(if is_repeated { container(vec![property], false) } else { property });
+    }
+    distinct
 }
 
 pub fn has_unnamed(properties: &[PrintedProperty]) -> bool {
