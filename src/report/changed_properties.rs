@@ -171,7 +171,8 @@ fn is_rounded(number: &str, is_object: bool) -> bool {
         return false;
     }
 
-    // JavaScript prints a large integer with trailing zeros that its double lacks. In text, they are exact.
+    // JavaScript prints a large integer with trailing zeros that its double lacks. So the shortest form of a
+    // double counts as unrounded, except for an integer from text, whose zeros are exact.
     let may_be_printed_double = is_object || !number.is_integer();
     if may_be_printed_double && number.is_shortest_double() {
         return false;

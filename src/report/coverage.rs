@@ -121,7 +121,7 @@ fn may_lower_protection(context: &SiteContext, path: &Path) -> bool {
     let new = context.new.map(|new| context.documents.new.kind(new));
     match (old, new) {
         (Some(NodeKind::True), _) | (_, Some(NodeKind::False)) => false,
-        // The default may be safer than `false`.
+        // Restoring `false` may lower protection even if the new value is unset: the default may be safer.
         (Some(NodeKind::False), _) => true,
         _ => !matches!(new, None | Some(NodeKind::Null)),
     }

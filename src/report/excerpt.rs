@@ -62,7 +62,8 @@ pub fn with_excerpt_metadata(
         secrets.extend(aligned.moved(path).into_iter().map(|moved| (moved, *evidence)));
     }
 
-    // Any hidden parent may be the one that a rule declares secret.
+    // A parent key that the excerpt hides may be one that a `secret` or `hashed` rule names. If there is such
+    // a rule, mask the values under every hidden parent.
     let is_masking = |word| matches!(word, Word::Scope(Scope::Secret | Scope::Hashed));
     if rules.rules().iter().flat_map(|rule| &rule.words).any(|term| is_masking(term.word)) {
         secrets.extend(excerpt.hidden_parents.iter().map(|path| (path.clone(), SecretEvidence::Suspect)));

@@ -53,7 +53,8 @@ pub fn with_stream_secrets(rules: Rc<Rules>, documents: &Documents) -> Rc<Rules>
     let mut patterns: Vec<Path> =
         in_objects.rules().iter().filter_map(|rule| hidden_pattern(rule, &in_objects)).collect();
 
-    // A paste can start in the middle of a Secret.
+    // A paste that starts in the middle of a Secret has these keys in a document that is not a manifest (a
+    // stray). Mask them there too.
     for key in ["data", "stringData"] {
         if documents.stream == Some(StreamPart::Strays) || is_in_stray(key, documents) {
             patterns.push(Path(vec![Step::Key(key.to_owned())]));

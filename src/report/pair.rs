@@ -284,7 +284,8 @@ impl ReviewedPair {
         let three_way = three_way.as_ref();
         let decision = self.resource.decision();
 
-        // Another object may use a rule, and so may the original of a moved rule, whose copy has no span.
+        // A rule that matches nothing here is not reported as unused if this is one object of a stream, as
+        // another may use it. Nor is the copy of a rule for a moved path, which has no span.
         let may_match_elsewhere = |rule: &Rule| {
             let is_moved_copy = self.aligned.is_changed() && rule.span == Span::default();
             is_moved_copy || self.inputs.stream == Some(StreamPart::Object)
@@ -335,10 +336,11 @@ impl ReviewedPair {
         usage.unused.retain(|rule| !is_used_in_stream(rule, &self.rules.rules, &self.inputs));
 
         if self.inputs.excerpt.is_some() {
-            // The omitted lines may have its key.
+            // The lines that an excerpt omits may match any rule, so report none as unused.
             usage.unused.clear();
         } else if self.aligned.is_changed() {
-            // A rule for a moved path applies through a copy.
+            // If alignment moved a rule's path, the rule applies through a copy, so do not report
+            // it as unused.
             usage.unused.retain(|rule| self.aligned.moved(&rule.pattern).is_empty());
         }
         usage
@@ -386,7 +388,8 @@ fn align_inputs(
     aligned.stated =
         inputs.excerpt.as_deref().and_then(Excerpt::kubernetes_name).map(KubernetesName::stated_type);
 
-    // Extra inputs refer to the original paths, which alignment would move.
+    // `lists` is `Positions` if another input, such as a remote state or an update mask, refers to the
+    // original paths. Do not align then, because that would move them.
     let may_align = lists == ListMode::Shifts && !inputs.identical && is_at_top_level(inputs);
     if may_align && inputs.may_be_labeled {
         aligned.remove_labels(rules, options);
@@ -618,7 +621,8 @@ fn display_context(
         if documents.excerpt.is_none() {
             texts.add_except_settings(document, rules);
         } else {
-            // The omitted lines may use a setting as a credential.
+            // In an excerpt, mask even the secret values that look like plain settings: the omitted lines may
+            // use one as a credential.
             texts.add_of(document, rules);
             texts.add_state(document);
         }

@@ -134,7 +134,7 @@ fn keys_in(reviewed: &ReviewedResource, parent: &Path, differing: &[Path]) -> Ve
     let describe = |name: &String| {
         let path = Path([&parent.0[..], &[Step::Key(name.clone())]].concat());
         let (is_in_old, is_in_new) = (old.contains(name), new.contains(name));
-        // A difference at the parent covers all of its keys.
+        // If the parent differs as a whole, none of its keys counts as unchanged.
         let is_unchanged = is_in_old && is_in_new && !changed.contains(&path) && !changed.contains(parent);
         let value = if is_unchanged { unmasked_value(reviewed, &path) } else { None };
         let collections = visible_collections(reviewed, &path);

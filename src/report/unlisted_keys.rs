@@ -41,7 +41,8 @@ impl ResourceDecision {
         }
 
         let first = listed(&same, &paths, &pairs, from);
-        // Then the masked keys that the plan does not list.
+        // After the equal keys, list the masked ones that count as unchanged because the plan does not list
+        // them as changed.
         let rest = listed(
             &sites_of_kind,
             &differences.paths,

@@ -21,7 +21,7 @@ const MAX_DIRECT_LOOKUPS: usize = 8;
 pub fn update_body(changed: &[Path], new: &Document, mask: &UpdateMask) -> UpdateBody {
     let is_map = new.kind(new.root()) == NodeKind::Map;
     let keys = LazyCell::new(|| new.property_names());
-    // A non-object value is set as a whole.
+    // If the new document is not an object, it is sent whole, so every path counts as set.
     let is_set = |path: &Path| match &path.0[..] {
         _ if !is_map => true,
         [Step::Key(key)] => {

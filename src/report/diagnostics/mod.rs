@@ -154,7 +154,7 @@ impl ResourceDecision {
     fn repeated_keys(&self, document: &Document, side: Side) -> Vec<Problem> {
         let of_side = self.differences.repeated_keys.iter().filter(|key| key.side == side);
         let mut keys: Vec<_> = of_side.map(|key| key.node).collect();
-        // Containers matched by a rule are visited twice.
+        // A container that a rule matches is visited twice, so report each of its duplicate keys only once.
         keys.order();
         keys.dedup();
         let message = "duplicate key; the last value is used";
@@ -183,7 +183,7 @@ fn malformed(document: &Document) -> Vec<Problem> {
     let problem = |node| Property::read(document, node, WireForm::Wire).err();
     let mut problems: Vec<Problem> =
         document.descendants(document.root()).filter(is_signed).filter_map(problem).collect();
-    // Enclosing values repeat a nested value's error.
+    // Each value around a malformed one fails with the same error, so keep only one copy.
     problems.dedup();
     first_of(problems.into_iter(), "similar problems are not listed.")
 }

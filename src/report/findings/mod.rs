@@ -176,7 +176,8 @@ impl<'d> FindingReader<'d> {
         is_wanted: FindingFilter,
     ) -> Vec<Finding> {
         let (groups, ungrouped) = assessed.split_at(self.explanation.groups.len());
-        // Once per group: this walks the whole list, and every element may be a finding.
+        // Build each group's reason once, not per finding: it walks the whole list, and every
+        // element may be a finding.
         let reasons = self.explanation.groups.iter().zip(groups);
         let reasons: Vec<String> = reasons
             .map(|(group, assessed)| explain::group_reason(group, &assessed.path.to_string()))
@@ -227,7 +228,8 @@ impl<'d> FindingReader<'d> {
 
         let is_incidental = decision.forces_replace() && !assessed.forces_replace;
         let action = self.reported_action(path, decision);
-        // An update is only the default if neither a plan nor a rule gives the action.
+        // If neither a plan nor a cost rule gives the action, `Update` is only a default, so the
+        // message does not state it.
         let is_undetermined = action == Action::Update
             && plan_metadata.stated.is_none()
             && !self.has_cost_rules.get_or_init(|| explained.decision.has_cost_rules());

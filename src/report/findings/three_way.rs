@@ -276,7 +276,8 @@ impl<'d> ThreeLineIndexes<'d> {
     ) -> [Option<ShownValue>; 3] {
         let ThreeNodes { old, new, remote: at_remote } = difference.values;
         if old.is_none() && new.is_none() && at_remote.is_none() {
-            // Only the comparisons have the values of an embedded document.
+            // A difference inside an embedded document has no node in the three documents, so take its values
+            // from the local and drift comparisons.
             let values = |context: &Option<SiteContext>| match context {
                 Some(context) => explain::shown_values(context, masked),
                 None => [None, None],

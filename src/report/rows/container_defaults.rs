@@ -81,13 +81,14 @@ impl ContainerDefaults {
             return Truth::No;
         };
 
-        // The first key is the attribute.
+        // Skip the first key, which is the attribute that holds the container definitions.
         let inside: Vec<&str> = path.keys().skip(1).collect();
         if is_container_default(&inside, json) {
             return Truth::Yes;
         }
 
-        // The normalizer compares it with the container's port, which a row lacks. In this mode, ECS accepts no other.
+        // The normalizer compares `hostPort` with the container's port, which a row lacks. In `awsvpc` mode,
+        // ECS accepts no other port, so count it as a default in that mode.
         if inside == ["portMappings", "hostPort"] { self.is_awsvpc } else { Truth::No }
     }
 }

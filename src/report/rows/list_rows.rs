@@ -29,7 +29,8 @@ impl RowBuilder<'_> {
             ..gravest.clone()
         };
 
-        // The list in an opened string was compared without that string's rules.
+        // If this list is the whole content of an opened string, it was compared without that string's rules,
+        // so do not treat it as a set.
         let is_opened = self.nesting > 0 && self.compared.paths.is_whole(list);
         if !is_opened && has_equality(self.compared.equalities_of(list), EqualityWord::Set) {
             return self.set_rows(&whole, elements, inside);
@@ -51,7 +52,8 @@ impl RowBuilder<'_> {
         let list = whole.site?.path;
         let mut rows = self.inner_rows(self.compared.with_pairing(list, elements), list, true);
 
-        // The rules can match elements whose content is not alike.
+        // The rules can match elements whose content is not alike. Discard these rows if they show more edits
+        // than the rules found, or disagree on whether anything changes.
         let changes = inside.iter().filter(|each| each.class.has_effect()).count();
         let edits = rows.iter().filter(|row| row.class.has_effect() && !row.is_scalar_mismatch()).count();
         let contradicts_rules =
@@ -80,13 +82,15 @@ impl RowBuilder<'_> {
         let lists = values_at(self.compared, site.path)?;
         let is_edited_set = whole.really_changes() == ReallyChanges::Yes && self.reviewed.is_set(&whole.path);
         let are_scalars = !lists.iter().flat_map(|list| list.elements()).any(Cursor::is_container);
-        // An ID and the object that has it do not pair by content, and would read as removed and added.
+        // If containers change type, as from `["a"]` to `[{"id": "a"}]`, pairing by content would show them
+        // as removed and added. Do not split such a list into rows, unless the pairing finds a type mismatch.
         let is_retyped = whole.cause == Cause::Type && is_one_difference;
         if is_retyped && !are_scalars && !holds_mismatch(self.compared, site.path, elements) {
             return None;
         }
 
-        // As one value, a list would be masked whole for one sensitive element.
+        // A reordered list of scalars is normally shown as one value. Do not do that if an element is
+        // sensitive, because the whole list would be masked.
         let (document, node) = lists[1].location();
         let has_secret = self.reviewed.explained.masking.is_marked(document, node, &whole.path);
         if are_scalars && has_move(elements) && !is_edited_set && !has_secret {
@@ -127,7 +131,8 @@ impl RowBuilder<'_> {
         elements: &[PairedElement],
         is_one_difference: bool,
     ) -> Option<Vec<DiffRow>> {
-        // The placeholders for omitted elements are all alike, and only seem to move.
+        // Do not show an excerpt's list as reordered: the placeholders for its omitted elements are all
+        // alike, and only seem to move.
         if self.reviewed.is_excerpt(&whole.path) {
             return None;
         }

@@ -40,7 +40,8 @@ impl ReviewedResource {
         let mut lists = MispairedLists::new();
         for (list, children) in used {
             let is_inside_another = ancestry(compared, list).iter().any(|outer| lists.contains_key(outer));
-            // A rule has matched the elements below a path of its own, which is checked in turn.
+            // If a rule has normalized the list, its differences lie below a separate path for the normalized
+            // form. Skip the list then: this loop checks that path too.
             let is_normalized =
                 |child: PathId| matches!(compared.paths.part(child), PathPart::Inside { opaque: false });
             let is_delegated = children.iter().all(|child| child.is_some_and(is_normalized));
@@ -85,7 +86,8 @@ impl ReviewedResource {
             !is_other_property && pattern.0.iter().any(|step| matches!(step, Step::Index(_) | Step::Match(_)))
         };
         let mut rules = self.decision().differences.rules().rules().iter();
-        // Plan text does not contain the values that it marks.
+        // Ignore the sensitivity marks of plan text (which has `gaps`), as it does not print the
+        // marked values.
         let metadata = &self.decision().plan_metadata;
         let has_mark = metadata.gaps.is_none()
             && !metadata.secrets_follow_moves

@@ -88,7 +88,7 @@ impl RowBuilder<'_> {
         }
         let is_complete = !is_understated && self.shows_all(opening, site, outer, &rows) == Some(true);
         if !is_complete && opening == Opening::YamlStrings {
-            // The line diff shows the others.
+            // Keep only the type mismatches. The line diff of the whole string, added below, shows the rest.
             rows.retain(DiffRow::is_scalar_mismatch);
         }
 
@@ -116,7 +116,7 @@ impl RowBuilder<'_> {
         }
 
         let is_reshaped = |outer: &PathId| {
-            // The root of an inner comparison gets its row from the outer one.
+            // Skip `path` itself, and the root of a nested comparison, which gets its row from the outer one.
             let is_own = *outer != path && (self.nesting == 0 || *outer != PathId::ROOT);
             let kinds = values_at(self.compared, *outer).map(|values| values.map(Cursor::kind));
             let is_parsed = !self.compared.equalities_of(*outer).is_empty();
@@ -141,7 +141,8 @@ impl RowBuilder<'_> {
         let reason =
             mask_reason(inner).or_else(|| self.repeats_credential(&context).then_some(MaskReason::Guessed));
 
-        // The evidence of a provider fact would say that the whole values are equal.
+        // Drop the evidence: that of a provider fact would say that the whole values are equal,
+        // despite the edit.
         Some(masked_for(DiffRow { within: Some(row.path.clone()), findings, evidence: None, ..row }, reason))
     }
 
@@ -271,7 +272,8 @@ fn overridden_members(document: &Document) -> Vec<&str> {
 }
 
 fn json_document(json: &str) -> Option<Document> {
-    // An unevaluated function of a template is written like an object, but has no members to address.
+    // Do not open an unevaluated template function, such as `{"${…}": …}`. It is written like an object, but
+    // has no members to address.
     if !json.contains(['{', '[']) || json.starts_with(r#""{\"${"#) {
         return None;
     }

@@ -56,7 +56,7 @@ impl RowBuilder<'_> {
     /// Extends the position of the compared value to a path inside it.
     fn position(&self, Path(mut steps): Path, path: PathId) -> Path {
         let Differences { paths, pairs, .. } = self.compared;
-        // A block that New writes as an object has no index there.
+        // If New writes a block as an object instead of a list, leave out the index that follows it.
         let mut is_in_object = false;
         for id in ancestry(self.compared, path) {
             match paths.part(id) {

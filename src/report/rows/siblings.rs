@@ -105,7 +105,8 @@ impl SiblingElements {
 
         let is_key =
             |member: &PlainSetting| matches!(&member.steps[..], [Step::Key(key)] if keys.contains(key));
-        // Only a name can be taken as unique without seeing the siblings.
+        // In an excerpt or a list of one, there may be no siblings to prove a value unique, so accept only a
+        // name as the selector.
         let needs_name = self.is_excerpt || self.length == 1;
         let qualifies = |member: &PlainSetting| {
             matches!(member.value.kind(), NodeKind::String | NodeKind::Number)

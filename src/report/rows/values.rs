@@ -33,7 +33,8 @@ pub fn row_values(
         if is_redacted_whole && is_element && !reviewed.has_positional_scope(&context.path()) {
             shown.redacted_text = masking.by_member(context, value, is_plan);
         } else if shown.text.is_some() && (is_element || value.is_opaque()) {
-            // In a block of zero values, an empty member may be what the provider does not read back.
+            // Keep the empty members of a block that has only zero values: one of them may be what the
+            // provider does not read back.
             let omits_empty = is_plan && is_element && !value.members().all(|(_, member)| member.is_zero());
             shown.text = Some(json_of(value, omits_empty, MAX_DEPTH));
         }
@@ -57,7 +58,7 @@ fn json_of(value: Cursor, omits_empty: bool, depth: usize) -> String {
         }
         NodeKind::Map if depth > 0 => {
             let members = value.entries().filter(|(_, member)| !(omits_empty && is_empty(*member)));
-            // A nested object may be a map, in which an empty value counts.
+            // Keep the empty members of a nested object: it may be a map, in which an empty value counts.
             let member_json = |member: Cursor| json_of(member, omits_empty && !member.is_map(), depth - 1);
             let members: Vec<String> =
                 members.map(|(key, member)| format!("{}:{}", key.json(), member_json(member))).collect();

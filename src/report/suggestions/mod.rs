@@ -148,7 +148,7 @@ impl ExplainedDecision {
                     is_by_position && self.decision.differences.shifted_list(site.path).is_some();
             }
 
-            // A difference that another suggestion's rule also matches ties all suggestions involved.
+            // If another suggestion's rule also matches this difference, mark all those suggestions as tied.
             if decision.has_effect() {
                 let matching_rules = patterns.meeting(&self.decision.context(site).path());
                 let matching: Vec<usize> = matching_rules.into_iter().map(|rule| owners[rule]).collect();

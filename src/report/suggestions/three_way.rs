@@ -204,7 +204,7 @@ pub fn suggestions(
 
 /// The outcome with the suggestions up to a grade accepted.
 pub fn outcome_up_to(all: &[ThreeSides], suggestions: &[ThreeWaySuggestion], most: Grade) -> Outcome {
-    // The last outcome includes all suggestions.
+    // If every suggestion is accepted, reuse the last one's outcome, which already includes them all.
     if let Some(ThreeWaySuggestion { outcome: Some(with_all), .. }) = suggestions.last()
         && suggestions.iter().all(|found| found.suggestion.grade <= most)
     {
