@@ -20,7 +20,7 @@ pub fn is_own_line(line: &str) -> bool {
         return line.trim_end().ends_with(" ready!");
     }
 
-    // Pulumi prints the type before the name.
+    // Pulumi's own rows have the type as their second word, so reject a second word with a colon.
     let is_name = name.starts_with(char::is_alphanumeric) && !name.contains(':');
     let is_component = third.starts_with("sst:") || (third.contains(':') && words.next() == Some("→"));
     matches!(first, "+" | "-" | "*") && is_name && is_component

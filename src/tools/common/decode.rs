@@ -71,7 +71,8 @@ fn utf8_length(bytes: &[u8]) -> usize {
         matches!(bytes[*offset..], [0xff, 0xfe, ..] | [0xfe, 0xff, ..] | [0, 1..=0xff, 0, ..])
     });
     let Some(end) = end else { return bytes.len() };
-    // Without a mark, only the end of the input shows whether a zero byte precedes or follows its character.
+    // Without a byte order mark, the zero at `end` may start a big-endian character or finish a little-endian
+    // one. Decide by the input's last bytes. If little-endian, UTF-16 starts one byte earlier.
     let is_big_endian = matches!(bytes, [.., 0, 1..=0xff]) && (bytes.len() - end).is_multiple_of(2);
     if bytes[end] != 0 || is_big_endian { end } else { (end - 1).max(1) }
 }

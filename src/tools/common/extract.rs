@@ -90,7 +90,8 @@ impl ExtractedDocuments {
             let skimmed = json::skim_validating(&source, rest, limits, is_skipped);
             let end = (skimmed.end - within.start) as usize;
 
-            // Only a value with content is a document. If the content is nested, the search resumes there.
+            // Accept a value as a document only if it has content itself. If only a nested value has content,
+            // resume the search at that value.
             let is_hcl = skimmed.problem.is_some() && is_hcl_list(text, start..end);
             let filled = if is_hcl { None } else { skimmed.document.as_ref().and_then(first_filled) };
             let filled_start =
@@ -100,7 +101,8 @@ impl ExtractedDocuments {
                 if truncated.is_none() && is_truncated_start(text, at..start, end, first_keys) {
                     truncated = skimmed.problem;
                 }
-                // A log line may start with a bracket. Resume after the failed parse to stay linear.
+                // This bracket starts no document, as in a log line. Resume at the nested content, or else
+                // after both the line and the failed parse, so that the search stays linear.
                 let filled_start = filled_start.map(|start| (start - within.start) as usize);
                 let next = filled_start.unwrap_or_else(|| line_end(text, start).max(end));
                 count_skipped(text, at..next, &mut skipped);
@@ -122,7 +124,8 @@ impl ExtractedDocuments {
                 let note =
                     "The input was read up to this position. Anything after it is missing from the report.";
                 self.problems.push(problem.with_note(note));
-                // The next line of a stream is another document.
+                // After an error in a one-line document, resume at the next line, which may be another
+                // document of a stream. After an error in a longer one, stop.
                 at = if is_line { line_end(text, end) } else { text.len() };
             }
         }

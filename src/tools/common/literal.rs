@@ -66,7 +66,7 @@ pub fn is_redacted(text: &str) -> bool {
             [b'[', ..] => {
                 ["[hidden]", "[masked]", "[removed]", "[omitted]", "[snip]"].into_iter().any(starts_with)
             }
-            // The first UTF-8 byte of both characters.
+            // In UTF-8, both `…` and `█` start with this byte.
             [0xe2, ..] => starts_with("…") || starts_with("█"),
             _ => false,
         };

@@ -107,7 +107,8 @@ impl LogStream<'_> {
             return;
         }
 
-        // If only one sentence has the prefix, it is a quotation, as in a `grep` command.
+        // If only one line has the prefix and a sentence follows it, that line quotes the output, as a `grep`
+        // command does. Strip nothing then.
         let mut matching = self.lines.iter().filter_map(|line| strip_numbered(&line.text, &prefix));
         let is_sentence = |rest: &str| rest.trim_start().starts_with(char::is_uppercase);
         if matching.next().is_some_and(is_sentence) && matching.next().is_none() {

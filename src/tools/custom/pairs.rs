@@ -65,7 +65,7 @@ fn read_pair(builder: &mut PlanBuilder, pair: Cursor) {
     let sides = sides_of(builder, pair);
     drop_absent_paths(builder, &address, pair, &sides, &mut replace_paths);
 
-    // Unknown values matter only for tracing them to a dependency.
+    // Look for unknown values only with `dependsOn`: they serve only to trace a change to a dependency.
     let traced = if pair.has("dependsOn") { sides.new } else { None };
     let properties = members(builder, traced);
     let dependencies = pair.texts("dependsOn").into_iter();
@@ -94,7 +94,7 @@ fn read_pair(builder: &mut PlanBuilder, pair: Cursor) {
         stated => stated,
     };
 
-    // A deletion that retains the object only removes it from the state.
+    // A deletion that retains the object only removes it from the state, so report it as `Forget`.
     let is_deletion =
         action.map_or(sides.old.is_some() && sides.new.is_none(), |action| action == Action::Delete);
     let action = if is_deletion && old_object == OldObject::Survives { Some(Action::Forget) } else { action };
@@ -105,7 +105,8 @@ fn read_pair(builder: &mut PlanBuilder, pair: Cursor) {
         is_stateful,
         old_object,
         is_removal_requested,
-        // A list does not say why an entry is deleted: the tool may be destroying the whole stack.
+        // Give no default reason for a deletion: a list states none, and the tool may be
+        // destroying the stack.
         delete_event: None,
         unknown: Rc::new(unknown(builder, &properties)),
         values: if is_misstated_removal || has_only_action {

@@ -47,7 +47,8 @@ pub fn find(text: &str) -> Option<PrintedDiff> {
         let syntax = old.syntax.max(new.syntax);
         Some(PrintedSides { old: old.writer.json, new: new.writer.json, syntax, ..PrintedSides::default() })
     })?;
-    // Valid JSON is never a log, whatever it contains.
+    // If the whole input is valid JSON, do not read it as a log, even if it contains text that
+    // looks like one.
     if json::read(text.into(), Limits::default()).is_ok() {
         return None;
     }
@@ -109,7 +110,8 @@ fn diff_lines(text: &str) -> Option<PrintedSides> {
         match values(rest) {
             Some((key, before, after)) => {
                 is_state &= after.is_some();
-                // Python's `dict.get` returns `None` for an absent key.
+                // Treat `None` (here `null`) as absent, because Python's `dict.get` returns it
+                // for a missing key.
                 let [before, after] = [before, after].map(|value| value.filter(|json| json != "null"));
                 old.extend(before.map(|value| format!("{}:{value}", quoted(key))));
                 new.extend(after.map(|value| format!("{}:{value}", quoted(key))));
@@ -157,7 +159,8 @@ fn dictionaries(text: &str) -> Option<(PrintedValue, PrintedValue)> {
     match [before, between].map(named_side) {
         [Some(Side::Old), Some(Side::New)] if are_alone => Some((first, second)),
         [Some(Side::New), Some(Side::Old)] if are_alone => Some((second, first)),
-        // A single label may precede both: `diff {'a': 1} {'a': 2}`.
+        // Without a label for each side, accept two dictionaries that make up the input, as old and then new.
+        // One label may precede both: `diff {'a': 1} {'a': 2}`.
         _ => {
             let starts_input = before.trim().lines().count() <= 1 && !before.contains('[');
             let is_bare = |text: &str| !text.contains(char::is_alphanumeric);

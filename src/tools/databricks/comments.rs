@@ -12,7 +12,7 @@ pub fn item_comments<'t>(yaml: &'t str, category: &str) -> BTreeMap<&'t str, Vec
     let mut keys: Vec<(usize, &str)> = Vec::new();
     let mut comment_lines = Vec::new();
     let mut category_comment = String::new();
-    // A group is a run of items with no blank line in between.
+    // The default comment for the current group: a run of items with no blank line in between.
     let mut group_comment = String::new();
 
     for line in yaml.lines() {

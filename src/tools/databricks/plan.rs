@@ -111,7 +111,7 @@ fn stated_action(builder: &mut PlanBuilder, key: &str, entry: Cursor) -> Option<
 
     let is_gone = entry.flag("gone");
     let reasons = if is_gone { vec!["gone".to_owned()] } else { Vec::new() };
-    // The object is already gone, so only its state entry is removed.
+    // Deleting an object that is already gone only removes its state entry, so report it as `Forget`.
     let action = if is_gone && action == Action::Delete { Action::Forget } else { action };
     Some(Stated { action, reasons, order: None })
 }
@@ -220,7 +220,7 @@ pub fn is_plan(document: Cursor) -> bool {
         return true;
     }
     let Some(plan) = document.get("plan").filter(|plan| plan.kind() == NodeKind::Map) else { return false };
-    // The Terraform engine omits `plan_version`.
+    // The Terraform engine omits `plan_version`, so recognize its empty plan by `cli_version`.
     let is_empty_plan = document.has("cli_version") && plan.members().len() == 0;
     document.has("plan_version") || is_empty_plan || has_entries(plan)
 }

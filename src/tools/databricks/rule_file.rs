@@ -138,7 +138,8 @@ impl RuleItem<'_> {
 
         let field = string(document, node).unwrap_or_default();
         if field.is_empty() {
-            // Dropping one of these rules would hide a replacement or reveal a secret.
+            // Use the stricter code for these rules, because dropping one would hide a
+            // replacement or reveal a secret.
             let is_critical = matches!(
                 self.rule,
                 CategoryRule::WithReason("immutable" | "changes-id", _) | CategoryRule::Plain("secret")

@@ -102,7 +102,8 @@ fn is_list(manifest: Cursor) -> bool {
 }
 
 pub fn is_manifest(value: Cursor) -> bool {
-    // Azure resources have these keys too, with a date as the version.
+    // Require a version such as `v1` or `apps/v1`. Azure resources have these keys too, with a
+    // date as version.
     value.text_of("apiVersion").is_some_and(|version| version == "v1" || version.contains("/v"))
         && value.has("kind")
         && (value.has("metadata") || value.has("items"))

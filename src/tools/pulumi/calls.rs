@@ -36,9 +36,11 @@ impl<'d> ResourceCalls<'d> {
         let mut resources: Vec<ResourceCalls> = Vec::new();
         let mut by_urn: IndexMap<String, usize> = IndexMap::new();
         for line in documents(roots) {
-            // A provider without secret support gets plaintext that another call marks.
+            // Collect secrets from every line: a provider without secret support gets them as plaintext, and
+            // only another call marks them.
             builder.scan_for_secrets(line.span());
-            // Registration completes after the provider's calls.
+            // A registration is logged after the provider's calls, so add its secret output names to the
+            // resource that those calls have already added.
             if let Some((urn, names)) = registered_secrets(line)
                 && let Some(index) = by_urn.get(&urn)
             {
@@ -146,7 +148,7 @@ impl<'d> Call<'d> {
             ProviderMethod::Read | ProviderMethod::Delete => "properties",
             ProviderMethod::Check | ProviderMethod::Diff | ProviderMethod::Update => "olds",
         };
-        // Only an empty object has no quotes.
+        // Any key has quotes, so this tests for a nonempty object without parsing it.
         self.asked(name).is_some_and(|old| old.json().contains('"'))
     }
 

@@ -42,7 +42,8 @@ pub fn distrust_protection(changes: &mut [ResourceChange]) {
         let is_destroyed = matches!(change.stated_action(), Some(Action::Delete | Action::Replace));
         if is_destroyed && change.settings.contains_key("protect") {
             Rc::make_mut(&mut change.settings).remove("protect");
-            // The engine never checks an object that it has already replaced.
+            // Do not flag an object left over from an earlier replacement: the engine never
+            // checks its `protect`.
             change.pulumi.has_unconfirmed_protection = change.deposed.is_none();
         }
     }

@@ -26,7 +26,7 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     events().filter_map(error_in).for_each(|error| errors.add(error));
     errors.report(builder);
 
-    // Every stream ends with `cancelEvent`. An interrupted one has no summary before it.
+    // Pulumi ends every stream with `cancelEvent`, so it means an interruption only if there is no summary.
     let has = |name| events().any(|event| event.has(name));
     if has("cancelEvent") && !has("summaryEvent") {
         let message = "the run was interrupted, so changes may be missing";
@@ -43,7 +43,7 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
         builder.report(Code::PreviewPartial, PARTIAL_PREVIEW, None);
     }
 
-    // The last run decides.
+    // The changes count as already applied if the last summary is that of a successful update.
     builder.is_past =
         events().filter_map(|event| event.get("summaryEvent")).last().is_some_and(is_successful_update);
     steps.push_changes(builder);
@@ -90,7 +90,8 @@ fn is_truncated<'d>(events: impl Iterator<Item = Cursor<'d>>) -> bool {
 
 /// Whether a summary counts changes that have no event, as when a log keeps only its last lines.
 fn lacks_steps<'d>(events: impl Iterator<Item = Cursor<'d>>) -> bool {
-    // A step has up to two events, and a refresh changes its operation between them.
+    // Count each operation's start and end events separately, and use the larger count. A step has up to two
+    // events, and a refresh changes its operation between them.
     let mut seen: BTreeMap<String, [usize; 2]> = BTreeMap::new();
     for event in events {
         for (index, name) in ["resourcePreEvent", "resOutputsEvent"].into_iter().enumerate() {

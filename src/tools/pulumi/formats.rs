@@ -85,7 +85,7 @@ fn is_step(document: Cursor) -> bool {
         return false;
     }
 
-    // The sides are not parsed yet.
+    // The sides are not parsed yet, so search their text for the step's URN, which a state would repeat.
     let mut sides = ["old", "new"].into_iter().filter_map(|name| document.get(name)).map(Cursor::json);
     if sides.clone().any(|side| side.contains("\"urn\"") && side.contains(urn.json())) {
         return true;

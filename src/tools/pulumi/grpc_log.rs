@@ -73,7 +73,7 @@ fn has_repeated_diffs(resource: &ResourceCalls) -> bool {
 
 fn planned_change(builder: &mut PlanBuilder, resource: &ResourceCalls) -> ResourceChange {
     let ResourceCalls { urn, calls, secret_outputs } = resource;
-    // The engine uses the last response.
+    // Of several `Diff` calls, use the last answered one, as the engine does, or else the last one.
     let diff = diffs(resource).max_by_key(|index| (calls[*index].answer().is_some(), *index));
     let r#type = calls.iter().find_map(|call| call.asked("type")?.text()).filter(|text| !text.is_empty());
     let r#type = r#type.unwrap_or_else(|| type_in(urn));
@@ -111,7 +111,7 @@ impl DiffExchange {
         let inputs = Inputs { old: members(builder, old), new: members(builder, new) };
         let reasons = answer.as_ref().map(diff_reasons).unwrap_or_default();
 
-        // The engine has already applied `ignoreChanges` to the new inputs.
+        // Use `news` as it is: the engine has already applied `ignoreChanges` to it.
         let mut values = SideSpans {
             old: Some(old.or(state).unwrap_or(builder.empty)),
             new: Some(new.unwrap_or(builder.empty)),
@@ -124,9 +124,11 @@ impl DiffExchange {
         if state.is_some() && !values.is_state && names_nothing {
             let [old, new] = [old, new].map(|side| side.map(|span| builder.source.slice(span)));
             match answer.as_ref().map(|answer| answer.changes) {
-                // With unchanged inputs, only the state can differ.
+                // The provider reports a change. If the inputs are equal, it must have compared
+                // with the state.
                 Some(DiffChanges::Some) => values.is_state = old == new,
-                // The state may already have the edited values.
+                // The provider reports no change despite an edit. Assume that it compared with the state,
+                // which may already have the edited values.
                 Some(DiffChanges::None) if old != new && !inputs.has_removal() => {
                     values.is_state = true;
                     values.state_diff = Some(Vec::new());
@@ -188,7 +190,7 @@ const IMPLIED_ACTIONS: [(ProviderMethod, Action); 5] = [
     (ProviderMethod::Delete, Action::Delete),
     (ProviderMethod::Update, Action::Update),
     (ProviderMethod::Read, Action::Read),
-    // A preview ends here.
+    // A preview stops after `Check` for a new resource, so `Check` alone implies a creation.
     (ProviderMethod::Check, Action::Create),
 ];
 

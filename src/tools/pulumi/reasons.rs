@@ -17,7 +17,7 @@ const ID: &str = "id";
 
 /// Non-property replacement reasons and their report names. A property of the same name takes precedence.
 const OTHER_REASONS: [(&str, &str); 5] = [
-    // Requested by the user, or the resource is tainted.
+    // The engine lists `id` if the user requested the replacement, or if the resource is tainted.
     (ID, "request"),
     ("provider", "provider"),
     ("replaceWith", "replaceWith"),
@@ -123,7 +123,7 @@ impl DiffReasons {
         r#type: &str,
         values: &mut SideSpans,
     ) {
-        // Older engines send no `oldInputs`.
+        // Older engines send no `oldInputs`. The state then stands in for them, so the two are equal.
         let has_inputs = values.old != values.state;
         let compares_inputs = !self.detail.is_empty() && self.detail.iter().all(|entry| entry.input_diff);
         if has_inputs && compares_inputs {
@@ -131,7 +131,7 @@ impl DiffReasons {
         }
 
         if values.state.is_none() || language(r#type).is_some() {
-            // A dynamic provider receives only the state.
+            // A dynamic provider receives only the state, so use that as the baseline whenever there is one.
             values.is_state = values.state.is_some();
             if values.is_state && has_inputs && values.new.is_some() {
                 values.removed_inputs = inputs.removed(builder);
@@ -203,9 +203,11 @@ impl DiffReasons {
         match (new, state) {
             _ if new == state => false,
             (None, _) => false,
-            // The engine also names unchanged inputs when it replaces dependents, so a missing output proves nothing there.
+            // An unchanged input that is named must differ from the state. The exception is one that the
+            // state lacks and the engine names: it also names unchanged inputs when it replaces dependents.
             _ if old == new => state.is_some() || !self.by_engine,
-            // An edit explains the diff. Containers in the state have keys that the provider may ignore, and write-only values are empty.
+            // The edit already explains the diff, so use the state only for scalars that it has a value for.
+            // Its containers have keys that the provider may ignore, and its write-only values are empty.
             (Some(new), Some(state)) => {
                 old.into_iter().chain([new, state]).all(is_scalar) && !["null", "\"\""].contains(&state)
             }
@@ -219,7 +221,8 @@ impl DiffReasons {
 
     /// The reason for which the engine itself may have listed a name.
     fn engine_reason(&self, name: &str) -> Option<&'static str> {
-        // A request skips the provider's diff, so `id` beside another property is a property too.
+        // A requested replacement skips the provider's diff, so it names no property. If another property is
+        // listed, read `id` as a property too, not as a request.
         let names_property = || self.replaces.iter().any(|each| reason_named(each).is_none());
         if !self.by_engine || (name == ID && names_property()) {
             return None;
@@ -250,7 +253,8 @@ impl Entry {
         self.is_against_state
             && match self.kind {
                 DiffKind::Add | DiffKind::AddReplace => false,
-                // The state may order a set differently, so the index of a removed element does not apply to the inputs.
+                // Do not use the state for a removal inside a list: the state may order a set differently, so
+                // its index does not apply to the inputs.
                 DiffKind::Delete | DiffKind::DeleteReplace => {
                     !self.path.0.iter().any(|step| matches!(step, Step::Index(_)))
                 }

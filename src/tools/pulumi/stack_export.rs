@@ -48,7 +48,7 @@ pub fn exports(old: Vec<u8>, new: Vec<u8>, limits: Limits) -> Option<Plan> {
         push_pair(&mut builder, old, new, old_problem.is_some() || new_problem.is_some());
     }
 
-    // The readers above name the resource, so their errors take precedence.
+    // Add a syntax error only if the readers above reported none with its code. Theirs name the resource.
     let is_reported = |problem: &Problem| builder.problems.iter().any(|other| other.code == problem.code);
     let malformed = new_problem.or(old_problem).filter(|problem| !is_reported(problem));
     builder.problems.extend(malformed);
@@ -208,7 +208,8 @@ fn push_changes(
     let is_drift = r#type != STACK && !differ(&inputs) && differ(&outputs);
     let stated = Some(Stated::of(inferred_action(builder.source, old, new, differ(&inputs))));
 
-    // Both exports are already validated. This only attributes an error to its resource.
+    // The exports were already checked for syntax errors. If one was found, check these outputs so that the
+    // error can name its resource.
     if is_malformed && !is_drift && r#type != STACK {
         check_outputs(builder, urn, &outputs);
     }
@@ -229,7 +230,8 @@ fn check_outputs(builder: &mut PlanBuilder, urn: &str, outputs: &SideSpans) {
     let old = if outputs.old == outputs.new { None } else { outputs.old };
     for (side, span) in [("old", old), ("new", outputs.new)] {
         let Some(problem) = span.and_then(|span| builder.damage_in(span)) else { continue };
-        // The scan for secret outputs may have reported it.
+        // If the scan for secret outputs just reported this error, replace it with one that names
+        // the resource.
         builder.problems.pop_if(|last| *last == problem);
         let message = format!("cannot read the outputs of `{urn}` in the {side} state: {}", problem.message);
         let span = problem.span.filter(|span| builder.source.has(*span));

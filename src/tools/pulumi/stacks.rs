@@ -23,7 +23,8 @@ pub fn assign_stacks(builder: &mut PlanBuilder) {
     let mut destroyed = BTreeSet::new();
 
     for change in changes.iter_mut().filter(|change| change.section != Section::Output) {
-        // Adjacent resources almost always belong to one stack.
+        // Adjacent resources almost always share a stack, so reuse the previous one if the URN
+        // prefix matches.
         change.stack = match &previous {
             Some((prefix, stack)) if urn::has_prefix(&change.address, prefix) => *stack,
             _ => {

@@ -76,7 +76,8 @@ pub enum StateMark {
 type MarkTest = fn(Cursor) -> bool;
 
 const MARKS: [(StateMark, MarkTest); 10] = [
-    // Events omit `viewOf`. The provider of Terraform modules puts its views in the module `tf`.
+    // Events omit `viewOf`, so also recognize a view by `:tf:` in its type, which is where the provider of
+    // Terraform modules puts its views.
     (StateMark::View, |state| {
         state.has("viewOf") || state.text_of("type").is_some_and(|r#type| r#type.contains(":tf:"))
     }),
@@ -86,7 +87,8 @@ const MARKS: [(StateMark, MarkTest); 10] = [
         !state.has("custom") && is_blank("id") && is_blank("provider")
     }),
     (StateMark::External, |state| state.flag("external")),
-    // Events omit `custom: false` and write an empty ID. Previews and exports do the opposite.
+    // Accept both forms of a component: events omit `custom: false` and write an empty ID, whereas previews
+    // and exports write `custom: false` and omit the ID.
     (StateMark::Component, |state| {
         let [custom, id] = ["custom", "id"].map(|name| state.get(name).map(Cursor::json));
         matches!((custom, id), (Some("false"), None) | (Some("false") | None, Some("\"\"")))
@@ -281,7 +283,7 @@ pub fn unknown(builder: &PlanBuilder, members: &MemberSpans) -> BTreeSet<String>
 
 /// Whether a value contains an unknown sentinel, or a reference to a resource whose ID is unknown.
 fn contains_unknown(builder: &PlanBuilder, span: Span) -> bool {
-    // All sentinels have the same length.
+    // All sentinels have the same length, so one window size finds any of them with its quotes.
     const QUOTED_LENGTH: usize = signature::UNKNOWNS[0].len() + 2;
     let is_sentinel = |window: &[u8]| match window {
         [b'"', content @ .., b'"'] => signature::UNKNOWNS.iter().any(|unknown| unknown.as_bytes() == content),
@@ -289,7 +291,8 @@ fn contains_unknown(builder: &PlanBuilder, span: Span) -> bool {
     };
 
     let text = builder.source.slice(span);
-    // A program can build a longer string from the sentinel of an unknown string.
+    // A program can build a longer string from the sentinel of an unknown string, so find that one anywhere.
+    // The others must be a whole string.
     let has_sentinel = || {
         text.contains(signature::UNKNOWN_STRING) || text.as_bytes().windows(QUOTED_LENGTH).any(is_sentinel)
     };

@@ -44,17 +44,17 @@ const OPS: [(&str, Action, StepRole); 15] = [
     ("replace", Action::Replace, StepRole::Whole),
     ("read", Action::Read, StepRole::Whole),
     ("import", Action::Import, StepRole::Whole),
-    // An external resource is only removed from state.
+    // Pulumi discards an external resource by removing it from the state, without deleting it.
     ("discard", Action::Forget, StepRole::Whole),
-    // An earlier run destroyed it, so only its state entry is removed.
+    // An earlier run already destroyed the object, so this step only removes its state entry.
     ("remove-pending-replace", Action::Forget, StepRole::Whole),
     ("create-replacement", Action::Replace, StepRole::New),
     ("read-replacement", Action::Replace, StepRole::New),
     ("import-replacement", Action::Replace, StepRole::New),
-    // On their own, these finish an earlier run's replacement.
+    // Without the other steps of a replacement, these two only remove an old object that an earlier run left.
     ("delete-replaced", Action::Delete, StepRole::Old),
     ("discard-replaced", Action::Forget, StepRole::Old),
-    // The result arrives in a separate step.
+    // A refresh counts as a read. Any change that it finds arrives in a separate step.
     ("refresh", Action::Read, StepRole::Refresh),
 ];
 
@@ -110,7 +110,7 @@ impl PreviewStep {
     /// Reads a step. Reports and skips one without a URN.
     pub fn read(builder: &mut PlanBuilder, step: Cursor, spelling: Spelling) -> Option<PreviewStep> {
         let op = step.text_of("op").unwrap_or_default();
-        // An internal step that configures a provider and concerns no resource.
+        // Skip this internal step, which configures a provider and concerns no resource.
         if op == "extend-parameterize" {
             return None;
         }
@@ -300,7 +300,8 @@ impl Steps {
             let skips_diff = steps.iter().any(PreviewStep::replaces_without_diff);
             let is_already_deleted = is_already_deleted(&steps);
             let Some(step) = merged(steps) else { continue };
-            // Stack outputs may still be unknown.
+            // List the stack's outputs, unless its new state has none: they may still be unknown,
+            // rather than removed.
             if step.r#type == STACK && step.new.as_ref().is_none_or(|new| new.outputs.is_some()) {
                 let outputs = stack_outputs(builder, step.old.as_ref(), step.new.as_ref());
                 builder.changes.extend(outputs);
@@ -324,7 +325,8 @@ impl Steps {
                 change.other_reasons = vec![IMPORT_REASON];
             }
 
-            // A changed trigger leaves no diff either.
+            // A delete-first replacement without a diff means that the engine deletes the resource ahead of
+            // one that it depends on. Exclude a changed trigger, which leaves no diff either.
             let has_own_reason = !skips_diff || change.other_reasons.contains(&"trigger");
             change.pulumi.is_deleted_with_source =
                 order == Some(ReplaceOrder::DeleteFirst) && !has_own_reason;
@@ -438,7 +440,7 @@ fn resource_change(
 ) -> ResourceChange {
     let (old, new) = (step.old.as_ref(), step.new.as_ref());
     let action = step.action();
-    // A refresh sends no new inputs.
+    // A refresh sends no new inputs, so treat its values as unchanged, like those of a `same` step.
     let is_same = action == Some(Action::NoOp) || step.role() == StepRole::Refresh;
     let is_replaced = action == Some(Action::Replace);
     let inputs = Inputs {
@@ -450,7 +452,7 @@ fn resource_change(
     let mut values = input_sides(builder, old, new);
     step.reasons.set_baseline(builder, &inputs, &step.r#type, &mut values);
     if is_stack_update && new.is_some_and(|new| new.outputs.is_some()) {
-        // The root resource has only outputs.
+        // The stack's root resource has no inputs, so compare its outputs.
         values = output_sides(builder, old, new);
     }
     if is_same {
@@ -472,7 +474,8 @@ fn resource_change(
         other_reasons,
         replace_paths: step.reasons.replace_paths(&inputs),
         has_unknown_reason: is_replaced && step.reasons.is_ambiguous(&inputs),
-        // In a `same` step, masked values are unchanged too.
+        // An empty list says that nothing changed, so even the masked values of a `same` step
+        // count as unchanged.
         changed_paths: if is_same { Some(Vec::new()) } else { step.reasons.changed_paths(&inputs) },
         unknown: builder.shared_unknown(unknown(builder, &inputs.new)),
         dependencies: new.or(old).map(|state| state.dependencies.clone()).unwrap_or_default(),
@@ -524,7 +527,8 @@ fn other_reasons(builder: &PlanBuilder, step: &PreviewStep, inputs: &Inputs) -> 
         }
     }
 
-    // The engine gives no reason for a changed trigger. Adding or removing one does not replace.
+    // The engine gives no reason for a changed `replacementTrigger`, so infer it if both states have one and
+    // they differ. Adding or removing a trigger does not replace.
     let [old, new] = [&step.old, &step.new]
         .map(|side| side.as_ref().and_then(|state| state.trigger).map(|span| builder.source.slice(span)));
     if step.reasons.is_empty() && old.zip(new).is_some_and(|(old, new)| old != new) {

@@ -36,7 +36,7 @@ pub fn has_prefix(urn: &str, prefix: &str) -> bool {
 }
 
 pub fn place(urn: &str) -> Place {
-    // The tree of a text preview shows only `TYPE::NAME`.
+    // Also accept `TYPE::NAME`, which is all that the tree of a text preview shows.
     let Some((types, name)) =
         fields(urn).map(|[_, _, types, name]| (types, name)).or_else(|| urn.split_once("::"))
     else {

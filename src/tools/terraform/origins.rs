@@ -25,7 +25,7 @@ pub fn traces(module: &Module, resource: Cursor, variables: Option<Cursor>) -> V
     for (attribute, expression) in
         expressions(resource).into_iter().filter(|(_, each)| each.has("references"))
     {
-        // Repeated blocks share a trace.
+        // An attribute occurs once per repeated block, so extend its trace if it already has one.
         let known = traces.iter().position(|trace| trace.attribute == attribute);
         let trace =
             known.map_or(AttributeTrace { attribute, ..AttributeTrace::default() }, |at| traces.remove(at));

@@ -90,7 +90,8 @@ fn units_in_heading(line: &str) -> Option<usize> {
     let rest = line
         .trim_start_matches(|each: char| !each.is_ascii_alphanumeric() && each != '"')
         .strip_prefix(HEADING);
-    // The symbols may be garbled by another encoding, or follow a prefix.
+    // The `❯❯` may be garbled by another encoding, or follow a prefix. So also accept the heading anywhere in
+    // the line, if ` unit` follows it.
     let rest =
         rest.or_else(|| Some(line.split_once(HEADING).filter(|(_, rest)| rest.contains(" unit"))?.1))?;
     Some(rest.split_whitespace().next().and_then(|count| count.parse().ok()).unwrap_or(0))

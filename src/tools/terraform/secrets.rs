@@ -19,7 +19,7 @@ pub fn of_type(r#type: &str) -> impl Iterator<Item = Path> + use<> {
 pub fn collect(builder: &mut PlanBuilder, top: Cursor, configuration: Option<&Document>) {
     let root = configuration.and_then(|document| Cursor::root(document).get("root_module"));
     variables(builder, top, root);
-    // Values read during planning, such as data sources, appear only in the prior state.
+    // Search the prior state too: values read during planning, such as data sources, appear only there.
     let states = ["planned_values", "prior_state"].map(|name| top.span_of(name));
     for state in states.into_iter().flatten() {
         values(builder, state);
@@ -72,7 +72,7 @@ fn values(builder: &mut PlanBuilder, state: Span) {
 
 /// Returns the parts of a value where its mask is true.
 fn marked(builder: &mut PlanBuilder, r#type: &str, value: Span, tree: Span) -> Vec<Span> {
-    // If either is unreadable, everything may be sensitive.
+    // If the value or its mask is unreadable, treat the whole value as sensitive.
     let (Some(values), Some(tree)) = (builder.read_part(value), builder.read_part(tree)) else {
         return vec![value];
     };

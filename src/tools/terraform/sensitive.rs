@@ -58,7 +58,7 @@ impl SensitiveMarks {
 /// The paths at which a mask is true.
 fn marked_paths(builder: &mut PlanBuilder, tree: Option<Span>) -> Vec<Path> {
     let Some(span) = tree.filter(|span| builder.holds_true(*span)) else { return Vec::new() };
-    // If the mask is unreadable, everything may be sensitive.
+    // If the mask is unreadable, return the root path, which marks the whole value as sensitive.
     let Some(tree) = builder.read_part(span) else { return vec![Path::default()] };
 
     let mut paths = Vec::new();

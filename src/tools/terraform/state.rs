@@ -10,7 +10,7 @@ pub fn outline(builder: &PlanBuilder, state: Span) -> Option<Document> {
     let is_skipped = |key: &[u8]| matches!(key, b"values" | b"sensitive_values");
     let outline = |span| json::skim(builder.source, span, builder.limits, is_skipped).document;
     let state = outline(state)?;
-    // The prior state wraps its values with a version.
+    // `prior_state` has its content under `values`, beside a version. Unwrap it if that key is present.
     let inner = Cursor::root(&state).span_of("values").and_then(outline);
     Some(inner.unwrap_or(state))
 }

@@ -45,7 +45,7 @@ impl UnitList {
             return true;
         }
 
-        // The root of the tree is a dot.
+        // Any other line ends the tree, except an empty one or the `.` that is printed as its root.
         self.is_in_tree &= line.len() <= 1;
         false
     }

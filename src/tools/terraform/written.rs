@@ -89,7 +89,8 @@ fn settings(provider: Cursor, variables: Option<Cursor>) -> Settings {
             let reference = expression.texts("references").into_iter().next()?;
             variables?.get(reference.strip_prefix("var.")?)?.get("value")
         };
-        // A plan records `!var.x` like `var.x`, so the safeguards inside blocks are known only if they are constants.
+        // A plan records `!var.x` like `var.x`, so a variable's value could invert a safeguard inside a
+        // block. Accept only constants there.
         let is_nested = path.len() > 1;
         let value = match expression.get("constant_value") {
             None if !is_nested => variable_value(),
@@ -117,7 +118,7 @@ pub fn written(resource: Cursor) -> WrittenResource {
             written.evaluated.insert(name.clone());
         }
         if !written.attributes.insert(name.clone()) {
-            // Repeated blocks can have different sources.
+            // The attribute occurs again in a repeated block, where its source may differ, so record none.
             written.sources.remove(&name);
         } else if let Some(source) = source(expression) {
             written.sources.insert(name, source);

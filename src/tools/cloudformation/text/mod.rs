@@ -49,7 +49,8 @@ fn is_forcing(line: &LogLine) -> bool {
 
 /// Adds the stacks in `cdk diff` output to the plan.
 pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
-    // `cdk drift` prints what already happened in the same notation. Without a stack, the input is refused.
+    // `cdk drift` prints what already happened in the same notation as `cdk diff`. Add no stack for it, so
+    // that the input is refused.
     if streams.iter().flat_map(|stream| &stream.lines).any(|line| is_about_drift(&line.text)) {
         return;
     }
@@ -210,7 +211,7 @@ impl<'t> DiffReader<'_, 't> {
                 }
                 self.run.stage = StackStage::Unchanged;
             }
-            // Outside a stack, these words may be the headings of another program.
+            // Ignore a section heading outside a stack, where it may come from another program.
             DiffLine::Section(_) if self.run.stage == StackStage::Outside => {}
             DiffLine::Section(name) => self.begin_section(name, body, span),
             DiffLine::Declaration(mark, entry) => self.declaration(mark, entry, span),
@@ -257,14 +258,14 @@ impl<'t> DiffReader<'_, 't> {
     }
 
     fn begin_section(&mut self, name: &'t str, body: &[LogLine], span: Span) {
-        // A stack has each section once.
+        // A stack has each section once, so a repeated heading starts another stack, whose name is missing.
         if self.run.section == name {
             self.begin_stack(None, span);
         }
         self.changed_stack(span);
         self.run.section = name;
 
-        // Only blank lines may separate this heading from its first entry.
+        // Only blank lines may separate `Resources` from its first entry, so report any other text as damage.
         self.run.awaits_resource = name == "Resources";
         if self.run.awaits_resource
             && let Some(line) = body.iter().find(|line| !line.text.trim().is_empty())
@@ -298,7 +299,9 @@ impl<'t> DiffReader<'_, 't> {
         self.run.section = "Resources";
 
         let DiffHeader { id, r#type, action, .. } = header;
-        // An unchanged `Ref` then means something else. Declarations are printed before resources.
+        // If a changed declaration, such as a parameter, has this resource's ID, an unchanged
+        // `Ref` to it now means something else, so the diff may be incomplete. Declarations are
+        // printed first, so all are known here.
         if self.changed_stack(span).declarations.iter().any(|declaration| declaration.name() == id) {
             self.omits(&format!("a declaration and a resource share the ID `{id}`"), span);
         } else if TypeBehavior::of(r#type).is_nested_stack() && action != Action::Forget {

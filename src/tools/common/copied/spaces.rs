@@ -71,7 +71,7 @@ fn has_substitutes(line: &str) -> bool {
                 .split_once("\":")
                 .is_some_and(|(_, value)| value.starts_with(|first: char| first.is_ascii()))
     };
-    // A line number can be padded as well.
+    // Leading spaces before a digit may pad a line number, so they do not count as ordinary indentation.
     let is_indented = line.starts_with("    ")
         && !line.trim_ascii_start().starts_with(|first: char| first.is_ascii_digit());
     !is_indented

@@ -18,7 +18,8 @@ pub fn edits(text: &str) -> Vec<TextEdit> {
     let Some(width) = terminal_width(text) else { return Vec::new() };
     let is_full = |line: &str| line.len() >= width && content(line).chars().count() == width;
 
-    // One break in JSON is as likely to be damage.
+    // In JSON, a single full-width line is as likely to be damage as a terminal wrap, so join lines only if
+    // there are at least two.
     let has_several = || lines(text).filter(|(_, line)| is_full(line)).nth(1).is_some();
     if content(text).starts_with(['{', '[']) && !has_several() {
         return Vec::new();
@@ -73,14 +74,16 @@ fn may_be_word_wrapped(text: &str, width: usize, is_full: &dyn Fn(&str) -> bool)
             full_breaks += 1;
             breaks_word_in_string = LineNesting::new(line).is_quoted;
         } else if is_broken && content(line).chars().count() + 1 + next_word.chars().count() > width {
-            // A terminal that trims a space at the break leaves a line that is one short.
+            // This line broke early, before a word that did not fit. That shows word wrapping, unless it is
+            // only one character short, as when a terminal trims a space at the break.
             if content(line).chars().count() + 1 < width {
                 return true;
             }
         }
     }
 
-    // The longest line is full by definition, so it takes a second one or a usual width to show a terminal.
+    // The longest line is full by definition, so it does not prove a terminal. If it is the only full line
+    // and breaks inside a string, assume word wrapping, unless the width is a usual one, such as 80 or 120.
     full_breaks == 1
         && breaks_word_in_string
         && !width.is_multiple_of(10)
@@ -107,7 +110,7 @@ fn continues(first: &str, next: &str, nesting: &LineNesting) -> bool {
 
 /// The width of the longest line, if a terminal can have it. Text with escape codes was not copied from a screen.
 fn terminal_width(text: &str) -> Option<usize> {
-    // Rules out one long line of JSON without reading it.
+    // Check the start first, to rule out input such as one long line of JSON without reading all of it.
     let start = &text[..text.floor_char_boundary(4 * WIDTHS.end())];
     if !start.contains('\n')
         || start.contains('\u{1b}')

@@ -51,7 +51,8 @@ impl DiffResponse {
                 }
                 "hasDetailedDiff" => has_detailed_diff = reader.flag(name, value),
                 "detailedDiff" => result.detailed = reader.detailed(value),
-                // A verdict is a Diff response with these extra fields, which the engine ignores.
+                // Accept a verdict as input: it is a Diff response with these extra fields, which
+                // the engine ignores.
                 "action" | "atLeast" | "certainty" | "reasons" | "changesId" if has_changes => {}
                 _ => {
                     let message = format!(
@@ -63,7 +64,8 @@ impl DiffResponse {
             }
         }
 
-        // On the wire, the engine ignores `detailedDiff` without `hasDetailedDiff`, which is omitted if false.
+        // Like the engine, drop `detailedDiff` if `hasDetailedDiff` is false. The wire format, in which
+        // `changes` is a string, omits a false flag, so there a missing flag counts as false.
         let is_wire = document
             .member(root, "changes")
             .is_some_and(|changes| document.kind(changes) == NodeKind::String);

@@ -67,7 +67,7 @@ fn reset_index(index: usize, rest: &[Step], old: &Property, new: &mut Property, 
                 true
             }
             (Some(old), Some(new)) => reset_steps(rest, old, new, secrecy),
-            // Absent on both sides, which is valid only at the end of the path.
+            // Neither list has this index. The path is then valid only if the index is its last step.
             (None, None) => rest.is_empty(),
             _ => false,
         },
@@ -122,7 +122,8 @@ fn reset_all(rest: &[Step], old: &Property, new: &mut Property, secrecy: Secrecy
             }
             old.len() == new.len()
         }
-        // Nothing to copy, which is valid only if the path ends in a container.
+        // The old value is not a container of the same kind, so there is nothing to copy. The path is then
+        // valid only if the wildcard is its last step.
         (_, Property::Map(_) | Property::List(_)) => rest.is_empty(),
         _ => false,
     }

@@ -505,7 +505,7 @@ impl<'d> PropertyReader<'d> {
         inline: Option<ContentSource>,
         message: &'static str,
     ) -> Result<AssetContent, Problem> {
-        // On the wire, empty means absent.
+        // The wire format writes an absent field as an empty string, so treat an empty one as absent.
         let filled = |text: Option<String>| text.filter(|text| !text.is_empty());
         let path = filled(self.member_text(map, "path", message)?).map(ContentSource::Path);
         let uri = filled(self.member_text(map, "uri", message)?).map(ContentSource::Uri);
@@ -521,7 +521,7 @@ impl<'d> PropertyReader<'d> {
         const MESSAGE: &str = "malformed resource reference: urn is required, and id must be a string";
         let urn = self.member_text(map, "urn", MESSAGE)?.ok_or_else(|| self.malformed(MESSAGE, map))?;
         let written = self.document.member(map, "id");
-        // An old version wrote the ID with its Go wrapper.
+        // An old Pulumi version wrote the ID in its Go wrapper, as `{"V": "id"}`. Unwrap it.
         let unwrapped = written
             .filter(|id| self.document.kind(*id) == NodeKind::Map)
             .and_then(|id| self.document.member(id, "V"));
@@ -594,7 +594,7 @@ fn finite(bits: u64) -> String {
         if exponent == 0 { (fraction, -1074) } else { (fraction | 1 << 52, exponent - 1075) };
     let sign = if bits >> 63 == 1 { "-" } else { "" };
     let decimal = Decimal::of_digits(&mantissa.to_string()).map(|decimal| {
-        // Halve by multiplying by 0.5.
+        // Multiply by 2 for each positive power, and by 0.5 (5, shifted one place) for each negative one.
         let (factor, places) = if power < 0 { (5, -1) } else { (2, 0) };
         (0..power.abs()).fold(decimal, |decimal, _| decimal.scaled(factor, places))
     });

@@ -138,7 +138,8 @@ impl RunConverter<'_> {
             Some(Action::NoOp) => self.plan.values(Some("{}"), Some("{}")),
             action => {
                 add_valueless_causes(group, properties, change);
-                // Any property may change, including one that deletes data.
+                // If no step of an update lists all its changed keys, leave the values unknown: any property
+                // may change, including one that deletes data.
                 let is_unknown = action == Some(Action::Update)
                     && group.0.iter().all(|step| step.omits_keys || step.role() == StepRole::Refresh);
                 change.printed.gaps.listed.is_incomplete = is_unknown;
@@ -216,7 +217,8 @@ impl RunConverter<'_> {
             }
 
             let has_main_action = step.action() == main.action() || step.op.is_empty();
-            // `create-replacement` compares inputs, whereas `replace` can include outputs.
+            // Prefer the properties of `create-replacement`: it compares inputs, whereas `replace` can
+            // include outputs.
             let is_preferred = step.role() == StepRole::New || !has_changes(&shown);
             let is_more_detailed = shown.is_empty() || (is_preferred && has_changes(&properties));
             if has_main_action && !properties.is_empty() && is_more_detailed {
@@ -226,7 +228,8 @@ impl RunConverter<'_> {
             }
         }
 
-        // An update can change more than its preview has shown.
+        // An update can change more than its preview showed, so add the keys that only the update
+        // marks as changed.
         applied.retain(|property| {
             !shown.iter().any(|other| other.key == property.key && !other.marker.is_empty())
         });
@@ -363,7 +366,7 @@ fn add_keys_without_values(
 
     let steps = group.0.iter().filter(|step| step.role() != StepRole::Refresh);
     for &(key, kind) in steps.flat_map(|step| &step.changed_keys) {
-        // Rows list these options as if they were properties.
+        // A replacement's row lists these resource options as if they were properties. Skip them.
         if is_replaced && matches!(key, "provider" | "protect") {
             continue;
         }
@@ -382,7 +385,7 @@ fn add_keys_without_values(
         }
     }
 
-    // Another row or a block may have the whole name.
+    // Record a key that a row cuts off only if no other row or block has a key that starts with it.
     let is_whole_elsewhere = |start: &str| !start.is_empty() && seen.iter().any(|key| key.starts_with(start));
     if group.0.iter().all(|step| step.omits_keys || step.role() == StepRole::Refresh) {
         let cut_key =

@@ -61,7 +61,8 @@ pub fn group_steps<'r, 't>(run: &'r TextRun<'t>) -> Vec<StepGroup<'r, 't>> {
         unmatched.entry((short_type(main.r#type), main.name)).or_default().push(index);
     }
 
-    // A run can show both forms. A block without a URN has no name.
+    // A run can show a resource both as a block and as a row, so join them by type and name. A block without
+    // a URN has no name, so a changed row may also join a nameless block of its type.
     for rows in group_rows(&run.rows) {
         let row = rows.main();
         let mut names = [row.name, ""].into_iter().take(if row.op == "same" { 1 } else { 2 });

@@ -81,7 +81,7 @@ pub struct TextStep<'t> {
 impl<'t> TextStep<'t> {
     /// Parses the header of a block, such as `~ aws:s3/bucket:Bucket: (update)`.
     pub fn from_header(line: MarkedLine<'t>) -> Option<Self> {
-        // Early versions print no colon.
+        // Early Pulumi versions print no colon, as in `~ aws:s3/bucket:Bucket (update)`. Accept that too.
         let without_colon = || {
             line.content.split_once(" (").filter(|(subject, _)| !line.marker.is_empty() && is_type(subject))
         };
@@ -122,7 +122,8 @@ impl<'t> TextStep<'t> {
         let (r#type, rest) = if has_urn { ("", content) } else { content.split_once(char::is_whitespace)? };
         let rest = rest.trim_start();
 
-        // Only custom resources need a type with three parts.
+        // A URN or a three-part type identifies a row. Only custom resources need such a type, so also accept
+        // any other first word where the layout expects a row.
         let is_certain = has_urn || is_type(r#type);
         let is_expected = is_table_row || (layout == RowLayout::Progress && line.column == ROW_COLUMN);
         let is_plausible = is_certain || (is_expected && !r#type.ends_with(':'));
@@ -219,9 +220,10 @@ pub fn with_lost_marker(line: MarkedLine) -> Option<MarkedLine> {
     let mut words = cells.trim_start_matches(is_tree_prefix).split_whitespace();
     let r#type = words.next()?;
     words.next()?;
-    // A duration may follow the status.
+    // The status is the last word, apart from a duration such as `(2s)`.
     let status = words.rfind(|word| !word.starts_with('('))?;
-    // A single space could also be part of a name or a message.
+    // Without a `[diff: …]`, require two spaces before the status. After a single space, the word could be
+    // part of a name or a message.
     let is_column = !diff.is_empty() || cells.contains(&["  ", status].concat());
     if !is_type(r#type) || r#type == STACK || !is_column {
         return None;

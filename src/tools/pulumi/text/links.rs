@@ -53,7 +53,8 @@ impl LinkedStep {
 
         let (main, id) = (group.main(), group.0.iter().find_map(|step| step.id));
         let is_own_id = |value: &UnknownValue| value.is_own_id(main.r#type, id);
-        // Outside the dynamic bridge, a lone `clusterId` is an input.
+        // A key such as `clusterId` may be an input. So assume that outputs are listed only for a type of the
+        // dynamic bridge (`:index`), or if an identity attribute such as `id` is unknown.
         let may_list_outputs = main.r#type.contains(":index")
             || unknowns.iter().any(|value| ATTRIBUTES.identities.contains(&value.property));
         let lists_outputs =
@@ -101,7 +102,8 @@ fn collect_unknowns(parent: Option<&str>, entries: &[PrintedProperty], found: &m
 pub fn link(changes: &mut [ResourceChange], steps: &[LinkedStep], is_whole: bool) {
     link_providers(changes, steps);
     link_unknowns(changes, steps, is_whole);
-    // With `deleteBeforeReplace`, a dependent is replaced although its inputs are printed unchanged.
+    // With `deleteBeforeReplace`, a dependent is replaced although its inputs are printed unchanged. So if
+    // several resources are replaced, do not claim equal inputs for one that may be such a dependent.
     if steps.iter().filter(|step| is_replaced(&changes[step.change])).nth(1).is_some() {
         for step in steps {
             let change = &mut changes[step.change];
@@ -172,7 +174,8 @@ fn link_unknowns(changes: &mut [ResourceChange], steps: &[LinkedStep], is_whole:
         let mut sources = IndexMap::new();
         for value in &step.unknowns {
             let owner = value.old.as_deref().and_then(|old| *by_id.get(last_segment(old))?);
-            // An output can repeat the ID of an updated resource, which stays known.
+            // An output can repeat the ID of an updated resource, but that ID stays known. So link a possible
+            // output only to a replaced resource.
             let source = if step.may_be_output(value) {
                 owner.filter(|owner| is_replaced(&changes[*owner]))
             } else {
@@ -181,7 +184,8 @@ fn link_unknowns(changes: &mut [ResourceChange], steps: &[LinkedStep], is_whole:
             sources.extend(source.map(|source| ((&value.property, source), changes[source].address.clone())));
         }
 
-        // The source of an input is printed before its user.
+        // Pulumi prints the source of an input before its user. So in a whole text, the sole independent
+        // change has no unknown input if no resource before it gets new outputs.
         let is_origin = independent == Some(step.change) && first_source == independent;
         let may_have_unknown_input = !(is_whole && is_origin);
 
@@ -190,7 +194,7 @@ fn link_unknowns(changes: &mut [ResourceChange], steps: &[LinkedStep], is_whole:
             step.lists_outputs.then_some(ListedOutputs { may_have_unknown_input });
         for ((property, _), address) in sources {
             Rc::make_mut(&mut change.unknown).insert(property.clone());
-            // The link is inferred, so it cannot prove that the value stays the same.
+            // The link is only inferred, so mark the reference as open: it cannot prove that the value stays.
             Rc::make_mut(&mut change.open_references).insert(property.clone());
             let dependency = Dependency::new(address, LinkKind::Property);
             change.dependencies.push(Dependency { property: Some(property.clone()), ..dependency });

@@ -74,7 +74,8 @@ fn is_unique_to_pulumi(line: MarkedLine) -> bool {
 
     banner(line.content).is_some_and(|(command, _)| command.starts_with("Previewing"))
         || line.content.starts_with("[urn=urn:pulumi:")
-        // In a pipe, the stack's row also repeats each line that a dynamic provider prints.
+        // The stack's row identifies Pulumi, unless it has `DIFF`: in a pipe, that row also repeats each line
+        // that a dynamic provider prints.
         || (line.content.starts_with("pulumi:pulumi:Stack ") && !line.content.contains(" DIFF "))
         || TextStep::from_header(line).is_some_and(is_step)
         || is_marked_row()
@@ -107,7 +108,7 @@ pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
 
         let mut remaining = stream_runs.iter().peekable();
         while let Some(run) = remaining.next() {
-            // A command that fails before its banner prints only the error.
+            // A command that fails before its banner prints only the error. Report that, and add no stack.
             if run.is_empty() {
                 report_failure(plan, run, Code::PlanIncomplete);
                 continue;
@@ -209,6 +210,7 @@ fn incompleteness(run: &TextRun, groups: &[StepGroup]) -> Option<String> {
     {
         return Some("the summary counts changes that the text does not show".to_owned());
     }
-    // The totals omit deletions left over from an earlier replacement, so they cannot prove that no step was cut off.
+    // Even if the totals match, require the start of the output. They omit deletions left over from an
+    // earlier replacement, so they cannot prove that no step was cut off.
     (!run.has_start).then(|| "the beginning of the output is missing".to_owned())
 }

@@ -169,7 +169,7 @@ impl<'t> PropertyParser<'_, 't> {
             }
         }
 
-        // The closing bracket is missing.
+        // The lines ended without a closing bracket. That is damage, except at the top level, which has none.
         if parent_column.is_some() {
             self.mark_damage();
         }
@@ -218,7 +218,8 @@ impl<'t> PropertyParser<'_, 't> {
             (key, self.values(text, line).or(unreadable)?)
         };
 
-        // For a container, the annotation follows the closing bracket.
+        // A container has its replacement annotation after the closing bracket, so also check the
+        // last line read.
         let forces_replacement = content.len() < line.content.len()
             || self.current.is_some_and(|last| last.text.ends_with(FORCES_REPLACEMENT));
         Some(PrintedProperty {
@@ -240,7 +241,7 @@ impl<'t> PropertyParser<'_, 't> {
         }
 
         let (value, rest) = self.value(text, line.column)?;
-        // After a decoded string, the arrow starts a new line.
+        // Look for `=>` on this line, and then at the start of the next, where it follows a decoded string.
         let new_text = rest
             .trim_start()
             .strip_prefix("=>")
@@ -292,7 +293,8 @@ impl<'t> PropertyParser<'_, 't> {
             return PropertyValue::Container { is_list, encoding, children };
         }
 
-        // The children of an edited value keep their own rows.
+        // An added or removed value is one row, so treat it as omitted if all its children are. An edited
+        // value keeps its omitted children, because each has its own row.
         let is_one_row = opener.is_some_and(|line| matches!(MarkedLine::new(&line.text).marker, "+" | "-"));
         let is_cut = |child: &PrintedProperty| {
             matches!(child.value, PropertyValue::Omitted) && !child.forces_replacement
@@ -302,7 +304,7 @@ impl<'t> PropertyParser<'_, 't> {
         }
 
         let children = unnamed::without_repeats(children);
-        // A list has no place for a child whose index is unknown.
+        // If damage left a child without an index, a list has no place for it, so return an object instead.
         let is_list = is_list && !has_unnamed(&children);
         let children = if is_list { children } else { unnamed::in_object(children) };
         PropertyValue::Container { is_list, encoding, children }
@@ -326,7 +328,8 @@ impl<'t> PropertyParser<'_, 't> {
         let (mut old, mut new) = (Vec::new(), Vec::new());
         while let Some((line, marked)) = self.next_if(|next| next.column > column) {
             line.claim();
-            // The text starts one level deeper, and can itself start with `- `.
+            // Split off the marker by column, because the text, which starts one level deeper,
+            // can start with `- `.
             let aligned = line.text.split_at_checked(column + 4).map(|(margin, text)| (margin.trim(), text));
             let (marker, text) = aligned
                 .filter(|(marker, _)| matches!(*marker, "" | "+" | "-"))
@@ -344,7 +347,8 @@ impl<'t> PropertyParser<'_, 't> {
         let (kind, hashes) = label.split_at(label.rfind([':', '('])? + 1);
         let files = if rest.ends_with('}') { Vec::new() } else { self.asset_body(kind, column) };
 
-        // Like a decoded string, an edited archive is one value, with a row for each changed part.
+        // If the files of an archive change, return it like a decoded JSON string: one value, with a row for
+        // each changed file.
         let is_edited = hashes.contains("->") && files.iter().any(|file| !file.marker.is_empty());
         if is_edited {
             return Some((
@@ -379,7 +383,8 @@ impl<'t> PropertyParser<'_, 't> {
         }
         self.depth -= 1;
 
-        // In a list, the brace is indented like the contents, so it is already consumed. A `]` is the list's.
+        // Consume the closing `}`, if it is still there: in a list, it is indented like the contents, and the
+        // loop took it. Leave a `]`, which closes that list.
         self.next_if(|next| is_closing(next.content) && next.content.starts_with('}'));
         files
     }

@@ -323,7 +323,7 @@ impl<'t> RunScanner<'t> {
         }
         let Some(row) = TextStep::from_row(line, RowLayout::Progress) else { return false };
 
-        // The stack's row also repeats whatever the program prints.
+        // The stack's row also repeats whatever the program prints, so take only the stack's name from it.
         if row.r#type == STACK {
             self.run.stack_resource = row.name.split(' ').next();
             return false;

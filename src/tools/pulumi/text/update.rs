@@ -68,7 +68,8 @@ pub fn merge<'r, 't>(groups: &mut Vec<StepGroup<'r, 't>>, applied: Vec<StepGroup
     }
 
     for group in applied {
-        // Under different parents, two resources can have one name.
+        // Under different parents, two resources can have one name. Prefer the previewed one with the same
+        // action, and then one that may modify the same object.
         let candidates = unmatched.entry(name_of(group.main())).or_default();
         let outcome = |step: &TextStep| (step.action(), step.is_retained);
         let has_same_action = |index: &usize| outcome(groups[*index].main()) == outcome(group.main());
@@ -86,7 +87,7 @@ fn may_modify_same_object(steps: [&TextStep; 2]) -> bool {
     let has_leftover =
         steps.iter().any(|step| step.role() == StepRole::Old) && steps.iter().any(|step| step.op == "update");
 
-    // Joined with its retained counterpart, a destruction would pass the gates.
+    // Keep two steps apart if only one retains the object. Joined, the destruction would pass the gates.
     let [previewed, applied] = steps;
     let changes_retention = previewed.role() == applied.role()
         && previewed.action() == applied.action()
@@ -121,7 +122,8 @@ pub fn mark_unfinished(run: &mut TextRun) {
         .map(|((op, _), _)| *op)
         .collect();
 
-    // A replacement's own step follows the creation of the new object, so that part is done.
+    // Pulumi prints the `replace` step after it has created the new object, so do not mark the steps of such
+    // a resource as failed.
     let replaced: BTreeSet<_> = run.blocks.iter().filter(|step| step.op == "replace").map(name_of).gather();
 
     for step in run.blocks.iter_mut().chain(&mut run.rows) {

@@ -95,7 +95,8 @@ impl SideBuilder<'_> {
             let key = entries[0].key;
             self.steps.push(Step::Key(key.to_owned()));
             let values = self.member(entries, inherited);
-            // Older providers print a real value as `<null>`, and a null member compares as absent.
+            // Older providers print a real value as `<null>`. A null member compares as absent, so record a
+            // change with a hidden value, or it would be lost.
             if inherited.is_empty() && self.decoded_depth.is_none() && is_lone_null(&values) {
                 self.change.printed.valueless_changes.push((self.path(), Event::ValueHidden));
             }
@@ -129,7 +130,8 @@ impl SideBuilder<'_> {
         }
 
         let is_edited = inherited.is_empty() && children.iter().any(|child| !child.marker.is_empty());
-        // `- [0]` alone does not say that the list becomes empty. A decoded string is printed with its unchanged elements.
+        // Treat an edited list as whole only if it shows a kept element: `- [0]` alone does not say that the
+        // list becomes empty. A decoded string needs none, as it is printed with its unchanged elements.
         let has_start = list.has_kept_element() || self.decoded_depth.is_some();
         if !is_edited || (has_start && list.is_whole()) { list.joined() } else { list.with_gaps() }
     }
@@ -190,7 +192,8 @@ impl SideBuilder<'_> {
     fn entry(&mut self, entry: &PrintedProperty, marker: &str) -> JsonSides {
         match (&entry.value, &entry.new_value) {
             (PropertyValue::Undisplayed, _) => {
-                // `hideDiffs` prints whole paths at the top level.
+                // At the top level, a key that `hideDiffs` hides is printed as a whole path, so
+                // parse it as one.
                 let printed = if self.steps.len() == 1 {
                     Path::parse(entry.key, PathSyntax::Engine).ok()
                 } else {
@@ -216,7 +219,8 @@ impl SideBuilder<'_> {
     fn value(&mut self, value: &PropertyValue, marker: &str) -> JsonSides {
         let [old, new] = match value {
             PropertyValue::Undisplayed => return [None, None],
-            // In a diff, an unmarked value is unchanged. An undisplayed one would not compare as equal.
+            // Leave out a secret or unknown value without a marker. It is unchanged, but its placeholders
+            // would not compare as equal.
             PropertyValue::Json(SENSITIVE | UNKNOWN) if marker.is_empty() && !self.lists_unmarked_value() => {
                 return [None, None];
             }
@@ -260,7 +264,8 @@ impl SideBuilder<'_> {
             partial.insert(path);
         }
 
-        // Decoding YAML drops comments such as `#cloud-config`, and a removal with an addition can hide a move.
+        // Values that look equivalent may still differ in two cases, so set `is_redacted`: decoding YAML
+        // drops comments such as `#cloud-config`, and a removal with an addition in a list can hide a move.
         let has_lone =
             |marker| members(children).any(|entries| matches!(entries, [entry] if entry.marker == marker));
         let may_drop_comments = !marker.is_empty() && encoding.is_some_and(|encoding| encoding != "json");
@@ -272,7 +277,8 @@ impl SideBuilder<'_> {
             return self.container(children, is_list, inherited);
         }
 
-        // The value stays a string, because types and order matter inside an embedded document.
+        // Encode the decoded value as a string again, because types and order matter inside an
+        // embedded document.
         self.decoded_depth = Some(self.steps.len());
         let sides = self.container(children, is_list, inherited);
         self.decoded_depth = None;

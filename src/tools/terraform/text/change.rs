@@ -71,7 +71,8 @@ pub fn resource(
 
     let is_forced = !facts.replace_paths.is_empty();
     let action = header.action.unwrap_or(if is_forced { Action::Replace } else { Action::Update });
-    // A replacement makes computed attributes unknown as a whole, so a partly unknown one is probably configured.
+    // If no attribute is marked as forcing the replacement, take the partly unknown ones as configured. A
+    // replacement would make a computed attribute unknown as a whole.
     let configured = (action == Action::Replace && !is_forced).then(|| Rc::new(facts.partly_unknown));
 
     let [old, new] = written(writer);

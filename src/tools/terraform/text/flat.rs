@@ -62,7 +62,7 @@ pub fn parse<'t>(lines: &'t [LogLine<'t>]) -> ResourceBody<'t> {
             body.too_deep.get_or_insert(line.span());
         }
 
-        // The marker on `id` only repeats that the resource is replaced.
+        // Ignore the replacement marker on `id`, which only repeats that the resource is replaced.
         entry.forces_replacement &= key != "id";
         rows.push((key, entry));
     }
@@ -222,7 +222,8 @@ fn collection<'t>(rows: &mut [FlatRow<'t>], depth: usize) -> DiffEntry<'t> {
             .collect()
     };
 
-    // Updates omit unchanged entries without counting them.
+    // An update omits unchanged entries without counting them, so always start with hidden entries. If the
+    // first key is a small index, that many are hidden.
     let first_index = entries.first().and_then(|first| first.key.as_ref()?.parse::<u8>().ok());
     entries.insert(0, DiffEntry::hidden(first_index.map_or(0, usize::from)));
     DiffEntry {

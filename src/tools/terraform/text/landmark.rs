@@ -61,7 +61,8 @@ impl<'t> Landmark<'t> {
         if line.len() < 6 || is_body_line(line) {
             return None;
         }
-        // The wrong code page turns `│` into other characters, such as `Γöé` or `???`.
+        // Skip any gutter before `Error: `, since the wrong code page turns `│` into text such as
+        // `Γöé` or `???`.
         let is_gutter = |character: char| !character.is_ascii() || matches!(character, ' ' | '?' | '|');
         if let Some(summary) = line.trim_start_matches(is_gutter).strip_prefix("Error: ") {
             return Some(Landmark::Error(summary));
@@ -210,7 +211,7 @@ pub fn line_prefix(line: &str) -> Prefix<'_> {
     }
 
     let Some(prefix) = text_before_output(line) else { return Prefix::NoEvidence };
-    // A lone symbol is part of a diff, and differs from line to line.
+    // Do not take diff notation, such as a lone `+`, for a logger's prefix: it differs from line to line.
     let is_notation = matches!(prefix.trim(), "+" | "-" | "!" | "#") || prefix.contains("forces replacement");
     if is_notation { Prefix::NoEvidence } else { Prefix::Found(prefix) }
 }

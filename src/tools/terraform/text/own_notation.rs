@@ -23,7 +23,7 @@ pub fn has_own_notation(streams: &[LogStream]) -> bool {
         return true;
     }
 
-    // A repair guesses symbols, so those alone prove nothing.
+    // Try again on the repaired text, but do not count its diff symbols, which the repair may have guessed.
     let repaired = paste::repair(streams).unwrap_or_default();
     repaired
         .iter()

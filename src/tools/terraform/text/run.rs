@@ -182,7 +182,8 @@ impl<'p> RunTracker<'p> {
     pub fn enter(&mut self, stage: RunStage, span: Span) {
         let is_out_of_order = stage >= RunStage::Drift && stage <= self.run.stage;
         if self.run.stage == RunStage::Done && !self.run.has_content {
-            // Pull request comments put a copy of the summary first.
+            // A summary with nothing before it is the copy that pull request comments put first, so continue
+            // the same run instead of ending it.
             self.run.stage = RunStage::Idle;
         } else if self.run.stage == RunStage::Done || is_out_of_order {
             self.end_run();
@@ -197,14 +198,16 @@ impl<'p> RunTracker<'p> {
     }
 
     pub fn add(&mut self, change: ResourceChange, span: Span) {
-        // Deferred changes can follow the closing sentence, and are not counted.
+        // Deferred changes can follow the closing sentence. Keep them in that run instead of starting
+        // another, and do not count them against its summary.
         let follows_end = change.terraform.deferred.is_some() && self.run.stage == RunStage::Done;
         if change.section != Section::Output && !follows_end {
             self.enter(RunStage::Refresh, span);
         }
         if change.section == Section::Planned && change.terraform.deferred.is_none() {
             self.run.listed.add(&change);
-            // A refresh-only plan lists moves among its drift.
+            // Do not advance to the actions for a no-op, because a refresh-only plan lists moves
+            // among its drift.
             if change.stated_action() != Some(Action::NoOp) {
                 self.run.stage = RunStage::Actions;
             }
@@ -255,7 +258,8 @@ impl<'p> RunTracker<'p> {
 
     /// Marks the change of this run that `prevent_destroy` has stopped.
     pub fn prevent_destroy(&mut self, address: &str) {
-        // The heading of a stopped plan says that it failed. Otherwise the error belongs to a later run.
+        // A plan that `prevent_destroy` stopped says in its heading that it failed. If this plan succeeded or
+        // is being applied, the error belongs to a later run, so mark nothing.
         let has_succeeded = self.run.has_heading && !self.run.has_failed;
         if has_succeeded || self.run.is_applying() {
             return;
@@ -315,7 +319,8 @@ impl<'p> RunTracker<'p> {
     }
 
     fn end_stream(&mut self) {
-        // In other stages, the missing summary is reported.
+        // Report an unfinished command only between plans. Inside a plan, the missing summary is
+        // reported instead.
         let is_between_plans = matches!(self.run.stage, RunStage::Idle | RunStage::Init | RunStage::Done);
         if let Some(span) = self.unfinished.take()
             && is_between_plans
@@ -372,7 +377,8 @@ impl<'p> RunTracker<'p> {
     pub fn finish(mut self, streams: &[LogStream], missing: &str) {
         self.end_stream();
         self.announced = self.announced.max(self.units.count());
-        // Terragrunt also initializes dependencies that are not part of the run. In a single unit, only they have names.
+        // Terragrunt also initializes dependencies that are not part of the run. If the only plan has no
+        // name, the named runs without a plan are such dependencies, so do not count them as missing plans.
         let is_single_unit = self.plan.stacks.len() == 1 && !self.has_named_plan;
         let may_lack_plans = self.announced == 0 && !is_single_unit;
         if may_lack_plans || self.plan.stacks.len() < self.announced {

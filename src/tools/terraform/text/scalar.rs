@@ -42,7 +42,7 @@ pub fn edited(text: &str) -> (DiffValue<'_>, &str) {
     let is_truncated = value.starts_with('"') && !value[1..].contains('"');
     let value = match value.trim_matches(['"', ',', ' ']) {
         value if !value.contains(char::is_alphanumeric) => DiffValue::Omitted,
-        // The ellipsis makes it a placeholder.
+        // The closing quote is missing, so end the string with `...`, which marks it as a placeholder.
         value if is_truncated => DiffValue::String(format!("{}...", value.trim_end_matches('.')).into()),
         value => DiffValue::String(value.into()),
     };

@@ -157,7 +157,7 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
             self.skip_id(line);
         }
 
-        // Always make progress.
+        // If no branch consumed a line, skip one, so that the caller's loop ends.
         if self.lines.len() == remaining {
             self.lines = &self.lines[1..];
         }
@@ -258,7 +258,8 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
         }
 
         if header.action == Some(Action::Read) {
-            // People paste this comment to explain the rows of another resource, so those start their own.
+            // People paste a data source's `will be read` comment to explain the rows of another resource. So
+            // add the read without a body, and let the following rows start their own resource.
             let read = change::from_header(self.runs.plan, &header, Action::Read);
             self.runs.add(read, span);
         } else {

@@ -165,7 +165,8 @@ fn change(runs: &mut RunTracker, change: Cursor, is_drift: bool, span: Span) -> 
         ..ResourceHeader::default()
     };
 
-    // OpenTofu has no name for forgetting an object and creating another, but it gives the reason.
+    // OpenTofu has no action name for forgetting an object and creating another. Read a no-op with a
+    // `replace_` reason as a replacement that keeps the old object.
     let forgets =
         action == Action::NoOp && header.reason.is_some_and(|reason| reason.starts_with("replace_"));
     let mut change = from_header(runs.plan, &header, if forgets { Action::Replace } else { action });

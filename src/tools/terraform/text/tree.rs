@@ -24,7 +24,8 @@ impl DiffMark {
             _ => return (DiffMark::Same, text),
         };
         let rest = text[1..].trim_ascii_start();
-        // Some pull request bots add a symbol instead of moving it.
+        // Some pull request bots add a symbol instead of moving it, as in `! ~ name`, so skip a
+        // following `~`.
         (mark, if let [b'~', b' ', ..] = rest.as_bytes() { rest[2..].trim_ascii_start() } else { rest })
     }
 

@@ -139,7 +139,7 @@ impl SideWriter {
         }
         if entry.is_truncated {
             trail.add_to(&mut self.facts.inexact_paths);
-            // Whatever was cut off is hidden too.
+            // Record the value as partial, so that members that were cut off count as hidden, not as absent.
             trail.insert_into(&mut self.facts.gaps.partial_objects);
         }
         if let Some(new) = &entry.new {
@@ -263,7 +263,8 @@ impl SideWriter {
                 self.member(group, is_block, mask, &child);
             }
         }
-        // No path reaches into an encoded document, so it holds its gaps itself.
+        // Gaps are recorded by path, and no path reaches into `jsonencode(…)`. So if an object there hides
+        // members, write a marker member into the object itself.
         if trail.json_depth > 0 && mask == BOTH && entries.iter().any(DiffEntry::is_hidden) {
             self.element(mask, &hidden_member());
         }
@@ -314,7 +315,8 @@ impl SideWriter {
         self.push(mask, "[");
         // The index of the next element on the old and on the new side.
         let mut indexes = [0, 0];
-        // If one edited element keeps its position, all must, or the others would seem to be removed and added.
+        // If an edited element has hidden parts, tag every edited object with its position, so that it pairs
+        // by position. Tagging only some would make the others seem to be removed and added.
         let keeps_positions = entries.iter().any(is_partial);
 
         for (position, entry) in entries.iter().enumerate().filter(|(_, entry)| !is_unknown_block(entry)) {
@@ -342,7 +344,8 @@ impl SideWriter {
                 entry.mark == DiffMark::Change && matches!(entry.value, DiffValue::Object(_));
             if keeps_positions && sides == BOTH && (is_partial(entry) || is_edited_object) {
                 self.json.iter_mut().for_each(|json| add_hidden_members(json, position));
-                // A list has no member to add.
+                // A nested list cannot take the marker member, so record that equal-looking
+                // values may differ.
                 self.facts.is_redacted |= matches!(entry.value, DiffValue::List(_));
             }
             indexes = [indexes[OLD] + usize::from(sides[OLD]), indexes[NEW] + usize::from(sides[NEW])];
@@ -353,7 +356,8 @@ impl SideWriter {
             trail.insert_into(&mut self.facts.gaps.seemingly_emptied_lists);
         }
 
-        // An encoded list needs a marker only if one side has no element yet. Otherwise, it would be compared with a real one.
+        // If a list in `jsonencode(…)` hides elements and one side has none yet, add a marker so that it does
+        // not read as empty. Add none otherwise, because the marker would be compared with a real element.
         let is_one_side_empty = mask == BOTH && (indexes[OLD] == 0) != (indexes[NEW] == 0);
         let has_gap = is_truncated || entries.iter().any(DiffEntry::is_hidden);
         if trail.json_depth > 0 && is_one_side_empty && has_gap {
@@ -405,7 +409,8 @@ fn is_printed_as_set(entries: &[DiffEntry]) -> bool {
             .all(|mark| entries.iter().any(|entry| is_object(entry, mark)))
     };
 
-    // A list of blocks is compared by index. Any other list can lose an element here and gain one there.
+    // A list of blocks is compared by index, so any removed and added block together show a set. Any other
+    // list can lose an element here and gain one there, so the two must be adjacent.
     if entries.iter().any(|entry| entry.is_block) {
         has_both(entries)
     } else {

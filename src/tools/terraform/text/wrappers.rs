@@ -26,7 +26,8 @@ pub fn read_line(runs: &mut RunTracker, line: &LogLine) {
         runs.fail(Problem::new(Code::PlanIncomplete, "the log reports an error", line.span()));
     } else if matches!(progress::step(text), Some((_, Action::Read, _))) && !progress::is_workflow_echo(text)
     {
-        // An apply also reads data sources, so this line does not always start another plan.
+        // An apply also reads data sources, so do not start another plan here. Only note that a command is
+        // still running.
         runs.unfinished = Some(line.span());
     } else if ends_command(text, runs.run.name.is_some()) {
         runs.unfinished = None;
@@ -43,7 +44,8 @@ fn is_logged_error(line: &str) -> bool {
 }
 
 fn ends_command(line: &str, is_in_unit: bool) -> bool {
-    // Terragrunt initializes a unit again to read its outputs.
+    // Terragrunt initializes a unit again just to read its outputs. So within a unit, a successful `init`
+    // ends the command, and no plan has to follow.
     let ends_unit_init = is_in_unit && line.ends_with("has been successfully initialized!");
     ends_unit_init || progress::is_completion(line)
 }

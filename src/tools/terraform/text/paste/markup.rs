@@ -77,7 +77,7 @@ pub fn without_blockquote(mut line: &str) -> &str {
 
 /// Removes emphasis, code spans and tags, and turns `<br>` into a line feed.
 pub fn without_formatting(line: &str) -> String {
-    // A change can be quoted in the middle of a sentence.
+    // If a sentence quotes a change in backticks, turn them into line feeds, so that it gets its own line.
     let mut spans = line.split('`').skip(1).step_by(2);
     let is_sentence = line.starts_with(char::is_uppercase) && spans.any(is_plan_diff_line);
     let backtick = if is_sentence { "\n" } else { "" };
@@ -92,7 +92,8 @@ pub fn without_formatting(line: &str) -> String {
     };
     let line = edit_parts(line, &code, &without_highlights);
 
-    // Italics, as in `_~ size = 1 -> 2_`. A bullet is followed by a space, and a mask by another asterisk.
+    // Remove italics, as in `_~ size = 1 -> 2_`. Keep a first `*` that is followed by a space (a bullet) or
+    // by another asterisk (a mask).
     let inner = ['_', '*'].iter().find_map(|mark| line.trim().strip_prefix(*mark)?.strip_suffix(*mark));
     inner.filter(|inner| !inner.is_empty() && !inner.starts_with([' ', '*'])).unwrap_or(&line).to_owned()
 }

@@ -75,7 +75,7 @@ fn repair_lines(lines: &[LogLine]) -> Vec<LogLine<'static>> {
     let unquoted: Vec<&str> =
         lines.iter().map(|line| without_stamp(markup::without_blockquote(&line.text))).collect();
     let escaping = Escaping::detect(&unquoted);
-    // The first line of a selection often starts after the prefix that the others have.
+    // Take the log prefix from any line that has one, since a selection often starts after the first line's.
     let prefix = unquoted.iter().find_map(|line| log_prefix(line));
 
     let mut repaired = Vec::new();

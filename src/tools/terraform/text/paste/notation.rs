@@ -112,7 +112,7 @@ fn respell_marker(code: &str) -> String {
 
     let (before, after) = (&code[..start], &code[start + length..]);
     let after = after.trim_start_matches(char::is_alphabetic).trim_start_matches([')', '*', '_', '!']);
-    // A longer run of asterisks before the space is a masked value.
+    // Remove the punctuation that opens the marker, but only one asterisk: a longer run is a masked value.
     let before = before.trim_end_matches([' ', '#']).trim_end_matches(['(', '/', '<', '-', '_']);
     let before = before.strip_suffix(" *").unwrap_or(before);
     format!("{} {MARKER}{after}", before.trim_end())
@@ -120,7 +120,7 @@ fn respell_marker(code: &str) -> String {
 
 /// Joins a marker with the line that it was wrapped from, and gives the blocks around a change their symbols.
 pub fn restore_across_lines(lines: &mut [LogLine]) {
-    // Lines are visited bottom-up, so both describe the line below the current one.
+    // Lines are visited bottom-up, so these two variables describe the line below the current one.
     let mut has_marker = false;
     let mut next_mark = DiffMark::Same;
 

@@ -18,7 +18,7 @@ const UNSURE_BREAK: &str = "…";
 
 pub fn rejoin(lines: Vec<LogLine<'static>>) -> Vec<LogLine<'static>> {
     let length_of = |line: &LogLine| line.text.trim_end().chars().count();
-    // Only a single word can exceed the width.
+    // Estimate the wrap width only from lines with a space, because a single long word can exceed it.
     let can_break = |line: &&LogLine| line.text.trim().contains(' ');
     let width = lines.iter().filter(can_break).map(length_of).max().unwrap_or(0);
     if width < MIN_WIDTH {
@@ -64,7 +64,8 @@ fn is_unfinished(line: &str) -> bool {
 fn may_be_rest(line: &str) -> bool {
     let has_own_symbol =
         ["+ ", "- ", "~ ", "! "].iter().any(|symbol| line.starts_with(symbol)) && is_diff_line(line);
-    // A row whose indentation was lost, as in `name = …` or `name: …`.
+    // A line such as `name = …` or `name: …` is a row that lost its indentation, not the rest of
+    // a wrapped one.
     let first_word = line.split(' ').next().unwrap_or_default();
     let is_row = line.starts_with(char::is_alphabetic)
         && (first_word.ends_with(':') || line[first_word.len()..].trim_start().starts_with("= "));
