@@ -66,7 +66,8 @@ impl Diagnoser<'_> {
             return (Diagnosis::NotReadBack, None);
         }
 
-        // Ignoring a count that was set to zero would keep the service down.
+        // Do not diagnose an old value of 0 as externally managed: ignoring a count that was set to zero
+        // would keep the service down.
         let is_stopped = path.find(&documents.old).is_some_and(|node| documents.old.raw(node) == "0");
         if is_known
             && !is_stopped
@@ -185,7 +186,8 @@ impl Diagnoser<'_> {
 
     /// Whether an attribute that had no value becomes unknown, and nothing shows that the configuration now sets it.
     fn becomes_unknown(&self, difference: &AssessedDifference) -> bool {
-        // In a replacement, every computed attribute becomes unknown.
+        // A replacement makes every computed attribute unknown, so outside an update, consider only those
+        // that force the replacement.
         if !difference.forces_replace && self.change.stated_action() != Some(Action::Update) {
             return false;
         }
@@ -214,7 +216,9 @@ impl Diagnoser<'_> {
         }
 
         match path.0.as_slice() {
-            // Unlike text, JSON does not distinguish a map from an object.
+            // A key inside an object may be a map entry. Count it as an attribute only in plan
+            // text, whose map entries were excluded above, or if the configuration is known. JSON
+            // values alone do not tell.
             [.., Step::Key(_), Step::Key(_)] => {
                 self.change.has_elided_values() || self.change.written.is_some()
             }
