@@ -77,7 +77,8 @@ pub fn reads_empty(changed: &ChangedAttributes) -> Option<Advice> {
 
 /// The tool reports a change between equal values.
 pub fn equal_values(changed: &ChangedAttributes) -> Option<Advice> {
-    // Beside an edit, the other keys that a dynamic provider names suggest no bug.
+    // Do not suggest a bug in a dynamic provider if any of the resource's differences can be removed in the
+    // configuration. Beside an edit, the other keys that it names are no evidence of one.
     if changed.change.is_dynamic() && changed.attributes.iter().any(|each| !changed.needs_provider(each)) {
         return None;
     }
