@@ -1,4 +1,17 @@
 // Python templates for rules that only name top-level properties.
+//
+// The rules `{ "*": { "name": "immutable", "size": "integer" } }` turn these lines of `FLAT_RULES`
+//
+//   return convert_values(props, $TABLE)  @form
+//   return dict(props)  @!form
+//
+// into this Python:
+//
+//   return convert_values(props, {"size": integer})
+//
+// `@form` keeps its line only if a rule has a normalizer, here `integer`, and `@!form` only if none has.
+// `$TABLE` is a slot for the normalizers. `immutable` becomes `IMMUTABLE = ["name"]`, which `diff` reads.
+// `flatTable` in ../table.ts derives these from the rules, and ../template.ts expands the markers.
 
 export const FLAT_RULES = `
 def normalize(props: dict[str, Any]) -> dict[str, Any]:
