@@ -103,7 +103,8 @@ function normalizing(situation: OwnDiff, context: AdviceContext): Prose {
     return { reading, text: `${fix}.`, more: workaround && `${condition}, ${workaround}.` };
   }
 
-  // The other form may be drift, such as reordered rules, which the workaround would adopt.
+  // The forms are not known to be equivalent, so make the advice conditional. The state's form may be drift,
+  // such as reordered rules, which the workaround would adopt.
   const alternative = workaround && `, or ${workaround} if you cannot edit the provider`;
   return { reading, text: `If the forms mean the same, ${clause(fix)}${alternative}.`, more: REVERTS_DRIFT };
 }
@@ -115,7 +116,8 @@ function equating({ otherValues, canKeepLiveValues, rewritten, otherMismatches }
     otherValues.length > 1
       ? ["other values", "values", "their values"]
       : ["another value", "value", "its value"];
-  // The advice on the rewritten inputs comes first, and has named the other mismatches.
+  // If some inputs are rewritten, their advice comes first and names the other mismatches,
+  // so omit those here.
   const fix = normalizeText(rewritten.length > 0 ? [] : otherMismatches);
 
   return {
