@@ -64,7 +64,7 @@ function compareMaskedPlans(old: PlainPlan, now: PlainPlan): ComparedPlans {
 
 /** Whether the new plan covers the resource's stack, and lists only the resources that change. */
 function isUnchangedIfOmitted(resource: Resource | null, old: PlainPlan, now: PlainPlan): boolean {
-  // An empty preview does not name its stack.
+  // An empty preview does not name its stack, so assume that it is the old plan's only stack.
   const isStackImplied = now.resources.length === 0 && old.stacks.length === 1;
   return now.stacks.some(
     ({ name, omitsUnchanged }) => omitsUnchanged && (name === resource?.stack || isStackImplied),
@@ -148,7 +148,7 @@ function byObject(plan: PlainPlan): Map<string, Resource> {
   return new Map(
     sorted.map((resource) => {
       const address = origin(resource);
-      // Concatenated plans may change order, so the stack counts only where the address is ambiguous.
+      // Concatenated plans may change order, so put the stack in the key only if several have this address.
       const stack = shared.has(address) ? resource.stack : "";
       const name = JSON.stringify([stack, address, resource.deposed]);
       const count = (counts.get(name) ?? 0) + 1;
@@ -163,7 +163,7 @@ const isCreated = (resource: Resource): boolean => happensTo(resource).action ==
 function fateOf(old: Resource | null, now: Resource | null, missing: Fate): Fate {
   if (old === null || !isDestroyed(old)) return "new";
   if (now === null) return missing;
-  // A plan that creates the resource no longer tracks the old object.
+  // If the new plan defers or creates the resource, it does not show what happens to the old object.
   if (now.deferred !== null || isCreated(now)) return "open";
   if (!isDestroyed(now)) return "gone";
   const { action } = happensTo(now);

@@ -55,7 +55,8 @@ export function compareDocuments(
     );
   const handle = new Handle(compareInCore, rereadableLength([oldText, newText, ...given]));
 
-  // Identical objects of one shape have one result. An unknown or secret value is never identical.
+  // Identical objects of one shape have the same result, so reuse it. Objects with an unknown or secret value
+  // never count as identical.
   const hasSameText = oldData !== undefined && isNewObject && oldText === newText;
   const isIdentical = hasSameText && !WIRE_VALUE.test(oldText as string);
   if (!isIdentical || !isSimple(options, given)) return comparisonOf(handle, live, options);

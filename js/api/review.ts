@@ -79,7 +79,8 @@ export function planFrom(
   live?: LiveValues,
 ): Plan {
   const given = checkedOptions(options, true);
-  // Two long plans that are read in turn would evict each other at every step.
+  // Pass 0 for a long plan, so that it is never evicted. Two that are read in turn would otherwise evict each
+  // other at every step.
   const length = rereadableLength([...texts, ...given]);
   const handle = new Handle(() => reviewed(read, given), length <= SHORT ? length : 0);
   return planOf(handle, options?.rules !== undefined, live);

@@ -36,7 +36,8 @@ export const toText: typeof api.toText = (subject, options) => {
  * A finding or group whose suggestion has the grade `ask` is skipped. To accept such a suggestion, pass `finding.suggestion` itself.
  */
 export const toRules: typeof api.toRules = (report: PlainReport, accepted) => {
-  // Migration copies findings but keeps suggestions, whose identity tells which resource they belong to.
+  // Pass on each finding's suggestion instead of the finding. Its resource is found by object identity, and
+  // migration copies findings but keeps suggestions.
   const suggestions = accepted.flatMap((item) => {
     if ("grade" in item) return item;
     const suggestion: api.Suggestion | null = item.suggestion ?? Reflect.get(item, "proposal") ?? null;

@@ -96,7 +96,8 @@ function agreement(taken: readonly Owned[], all: readonly Owned[]): (type: strin
     }
   };
   for (const each of taken) add(each, true);
-  // An identical suggestion for another resource of the type counts as accepted. Any other has no keywords.
+  // A suggestion counts as accepted if an identical one was accepted for a resource of the type. Any other is
+  // recorded without keywords, so its resource disagrees with those that have some.
   for (const each of all) add(each, statements.has(statement(each)));
   const isOne = (place: Map<string, string[]>) =>
     new Set([...place.values()].map((each) => JSON.stringify(each))).size <= 1;
