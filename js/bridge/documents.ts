@@ -14,7 +14,7 @@ export function rereadableLength(documents: readonly OptionDocuments[number][]):
   const isBorrowed = documents.some((each) => each instanceof Uint8Array && each.length > SHORT);
   if (isBorrowed) return 0;
 
-  // Empty input can be read again too.
+  // Return at least 1 for empty input, because 0 means that the input cannot be read again.
   const length = documents.reduce((sum, each) => sum + (each?.length ?? 0), 0);
   return Math.max(length, 1);
 }

@@ -158,7 +158,7 @@ class JsonWriter {
     const { path, key } = current;
     let content = contentOf(current.value);
     let value = plain(content, String(key));
-    // A wrapper's `toJSON` may return a secret.
+    // If a wrapper's `toJSON` returns a secret, unwrap that too, and write the value as a secret.
     if (isSecret(value)) {
       current.value = value;
       content = contentOf(value);

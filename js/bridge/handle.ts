@@ -47,7 +47,7 @@ export class Handle {
 
   /** `length` is the total input length. Pass 0 to prevent eviction. An evictable comparison is made on first use. */
   constructor(make: () => ComparisonHandle, length = 0) {
-    // `make` retains the input, which only an evictable comparison needs again.
+    // `make` keeps the input in memory, so store it only if the comparison can be evicted and made again.
     this.#make = length === 0 ? notEvictable : make;
     this.#length = length === 0 ? 0 : Math.max(length, MIN_LENGTH);
     if (length === 0) this.#held = make();
@@ -78,7 +78,8 @@ export class Handle {
     const result = run();
     const after = allocatedBytes();
 
-    // Other calls fill and empty the caches too, and a restart frees everything.
+    // Keep the total between 0 and what the module has allocated. It can drift, because other calls fill and
+    // empty the caches too, and a restart frees everything.
     keptBytes = Math.min(Math.max(keptBytes + after - before, 0), after);
     return result;
   }
@@ -102,7 +103,8 @@ export class Handle {
     if (this.#length === 0 || !isOverBudget()) return;
 
     for (const oldest of kept) {
-      // Two reports that are read in turn must not evict each other at every step.
+      // Spare the previously used report if both inputs fit the budget. Two reports that are read in turn
+      // would otherwise evict each other at every step.
       const isSpared = oldest === previous && oldest.#length + this.#length <= MAX_KEPT_LENGTH;
       if (oldest !== this && !isSpared) oldest.#giveBack();
       if (!isOverBudget()) return;

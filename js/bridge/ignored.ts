@@ -13,7 +13,8 @@ export function isIgnored(steps: readonly Step[], { type, rules }: Options = {})
   const given = checkedOptions({ type, rules });
   const around = (inner: unknown, key: string | number) =>
     typeof key === "number" ? [inner] : { [key]: inner };
-  // Only the `ref` rule makes an object equal to its ID.
+  // To ask whether an object is a reference, compare an ID with an object that holds it: only the `ref` rule
+  // makes those equal. For any other path, compare 1 with 2.
   const last = steps.at(-1);
   const isReference = typeof last === "object";
   const [old, now] = isReference

@@ -35,7 +35,7 @@ export function hidingMember(value: unknown): string | undefined {
   const own = Array.isArray(value) ? [] : getterNames(value);
   const nonEnumerable = own.find((name) => !Object.prototype.propertyIsEnumerable.call(value, name));
   if (nonEnumerable !== undefined) return nonEnumerable;
-  // The last prototype is some realm's Object.prototype.
+  // Look for inherited getters, but skip the last prototype, which is some realm's Object.prototype.
   for (
     let owner = Object.getPrototypeOf(value);
     owner && Object.getPrototypeOf(owner);

@@ -129,7 +129,7 @@ export type Pointer = number;
 /** Copies a document into the module. The call that takes it frees it. */
 export function buffer(input: EncodedDocument): Pointer {
   if (typeof input !== "string") return ofBytes(input);
-  // UTF-8 cannot encode a lone surrogate. UTF-16 lets the module report its position.
+  // UTF-8 cannot encode a lone surrogate, so pass such text as UTF-16. The module then reports its position.
   return input.isWellFormed() ? ofText(input) : ofBytes(utf16(input));
 }
 
@@ -166,7 +166,7 @@ function ofText(text: string): Pointer {
   const { read, written } = ENCODER.encodeInto(text, view(pointer, text.length));
   if (read === text.length) return pointer;
   const rest = text.slice(read);
-  // At most three bytes per code unit.
+  // Grow the buffer for the rest of the text, which needs at most three bytes per UTF-16 code unit.
   const grown = resized(pointer, written + rest.length * 3);
   const more = ENCODER.encodeInto(rest, view(grown + written, rest.length * 3));
   return resized(grown, written + more.written);

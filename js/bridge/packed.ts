@@ -6,7 +6,7 @@ export class NoModule extends Error {}
 
 export async function packedModule(): Promise<WebAssembly.Module> {
   const embedded = await text();
-  // The hosted page embeds the bytes as they are, and relies on HTTP compression.
+  // The hosted page embeds the module's bytes as they are. Other builds embed them as gzip in Base64.
   if (embedded.startsWith("\0asm")) return WebAssembly.compile(toBytes(embedded));
   const stream = new Response(toBytes(atob(embedded))).body?.pipeThrough(new DecompressionStream("gzip"));
   return WebAssembly.compile(await new Response(stream).arrayBuffer());
