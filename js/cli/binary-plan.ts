@@ -68,7 +68,8 @@ export async function readPlan(file: string, executable: string | undefined): Pr
     writeFileSync(copy, bytes);
     writeFileSync(outputs, "");
 
-    // The wrappers of setup-terraform and setup-opentofu copy the unredacted plan to this file, or print it again if it is unset.
+    // The wrappers of setup-terraform and setup-opentofu copy the unredacted plan to GITHUB_OUTPUT, or print
+    // it again if that is unset. Point it to a temporary file.
     const env = { ...io.env, GITHUB_OUTPUT: outputs };
     const executables = executable ? [executable] : executablesOn(process.platform, saved.executables);
     return showJson(file, copy, env, { ...saved, executables });
@@ -97,7 +98,7 @@ function parseObject(bytes: Buffer): object {
   try {
     return Object(JSON.parse(new TextDecoder().decode(bytes)));
   } catch {
-    // The core reports syntax errors, with a position.
+    // Treat invalid JSON as an empty object. The core later reports the syntax error, with a position.
     return {};
   }
 }

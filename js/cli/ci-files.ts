@@ -9,6 +9,6 @@ export function writeCiFiles(summary: () => CiSummary, html: () => Iterable<stri
   const { WHYREPLACE_INTERNAL_SUMMARY: summaryFile, WHYREPLACE_INTERNAL_HTML: htmlFile } = io.env;
   const json = summaryFile ? JSON.stringify(summary()) : "";
   if (htmlFile) for (const part of html()) appendFileSync(htmlFile, part);
-  // The summary comes last, and marks the HTML as complete.
+  // Write the summary last, because an integration takes it as the sign that the HTML is complete.
   if (summaryFile) writeFileSync(summaryFile, json);
 }

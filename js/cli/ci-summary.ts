@@ -28,11 +28,11 @@ export function ciSummary({ shown, gated: report }: Reports, factsAreRules: bool
     const { result, resources } = evaluateGate(report, { failOn: [condition], name: String }, factsAreRules);
     return result === "undecided" ? undefined : resources.length;
   };
-  // Whether a removed manifest is deleted depends on the tool that applies the stream.
+  // Give no counts for a stream: whether a removed manifest is deleted depends on the tool that applies it.
   if (isStream(report)) return UNKNOWN_SUMMARY;
   if (("losses" in shown && shown.obstacle !== null) || matches("any") === undefined) return UNKNOWN_SUMMARY;
   if (isPlan(report) && !report.stacks.every(({ complete }) => complete)) return UNKNOWN_SUMMARY;
-  // An excerpt or a provider log can fail a gate, which shows nothing about its other changes.
+  // Give no counts for an excerpt or a provider log. It can fail a gate, but may lack other changes.
   if (report.diagnostics.some(({ code }) => code === "excerpt" || code === "plan-deletions"))
     return UNKNOWN_SUMMARY;
 

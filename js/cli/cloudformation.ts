@@ -78,7 +78,7 @@ function textOf(bytes: Uint8Array): string {
   try {
     return bytes.length > MAX_TEMPLATE_BYTES ? "" : decodeText(bytes);
   } catch {
-    // The comparison reports invalid encodings with a position.
+    // Treat undecodable bytes as empty text. The comparison later reports the encoding, with a position.
     return "";
   }
 }
@@ -121,7 +121,7 @@ function pairStacks(old: AssemblyStacks, now: AssemblyStacks): StackPair[] {
 
 function parseAssignment(text: string): { stack: string | undefined; name: string; value: string } {
   const [, stack, name, value = ""] = ASSIGNMENT.exec(text) ?? [];
-  // The argument is not quoted, because it may be a secret.
+  // Leave the argument out of the error message, because it may be a secret.
   if (name === undefined)
     throw new UserError("--parameter and --old-parameter take NAME=VALUE or STACK:NAME=VALUE.");
   return { stack, name, value };

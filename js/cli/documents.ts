@@ -18,7 +18,7 @@ const REASONS: Readonly<Record<string, string>> = {
 /** Reads and decompresses a file, or standard input for `-`. */
 export async function readInput(file: string): Promise<Uint8Array> {
   try {
-    // A program that feeds the pipe may be prompting on the same terminal.
+    // Hide the progress while reading standard input: the program that feeds it may prompt on this terminal.
     if (file === "-") stopProgress();
     const bytes = await readRaw(file);
     startProgress();
@@ -35,7 +35,7 @@ async function readRaw(file: string): Promise<Uint8Array> {
   }
   const stats = await stat(file);
   checkSize(stats.size, MAX_BYTES);
-  // Named pipes and devices do not report a size.
+  // Named pipes and devices do not report a size, so read them as a stream that enforces the limit.
   return stats.isFile() ? readFile(file) : readAll(createReadStream(file), MAX_BYTES);
 }
 

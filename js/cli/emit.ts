@@ -57,7 +57,7 @@ export function emitMoves(report: Report, names: DocumentNames, verbose: boolean
 /** If one omission takes other moves with it, the file says so too. */
 function withheldComment({ omitted }: MoveSelection): string {
   if (!omitted.some(({ reason }) => reason === "needs-other")) return "";
-  // Only a well-formed address is certain to stay on its line.
+  // Print a placeholder for a malformed address, which could have a line break that ends the HCL comment.
   const name = (address: string) => addressAsHcl(address) ?? "(unreadable address)";
   const lines = [...groupBy(omitted, ({ reason }) => reason)].flatMap(([reason, moves]) => [
     `# Left out because ${REASONS[reason]}:`,

@@ -19,7 +19,7 @@ export function reviewLargeFile(file: string, options: PlanOptions): Plan | unde
   if (size <= SHORT || size > MAX_BYTES) return undefined;
   startProgress();
   const load = (): Pointer =>
-    // The spare byte detects a file that is still being written.
+    // Allocate one spare byte, so that a file that has grown since it was measured fails the length check.
     filledBuffer(size + 1, (target) => {
       try {
         const length = readInto(file, target);

@@ -66,7 +66,7 @@ async function reportsOfTwo(
   if (many === undefined) return alone(comparePasted(old, now, options, { mayBeLabeled: !isGated }));
 
   refusePairOptions(request, many.what);
-  // A gate prints its own hint.
+  // Suggest `--stacks` for unrelated plans, unless there is a gate, which prints its own hint.
   if (!isGated && areUnrelatedPlans(many.reports))
     printMessages(["note: to review these plans as separate stacks, add --stacks."]);
   return many.reports;

@@ -41,7 +41,8 @@ function awsOptions(rules: CombinedRules["text"], type = ""): PlanOptions {
       "--aws-rules requires --type with a known resource type, such as AWS::RDS::DBInstance.",
     );
   return {
-    // Without a section for the type, the rules would not count as covering it.
+    // Add an empty section for the type if the rules have none.
+    // They would otherwise not count as covering it.
     rules: { [type]: {}, ...JSON.parse(mergeRules("{}", [rules ?? "{}"])) },
     facts: { tables: {}, schemas: `${type}|${createOnly} ${conditional}|||` },
   };

@@ -142,7 +142,7 @@ function namesOf({ documents, extra }: Request, { file }: CombinedRules, sidesFi
 /** Sets the exit code first, so that it survives EPIPE. */
 async function print(parts: Iterable<string>, exit: Exit): Promise<Exit> {
   io.exitCode = exit;
-  // Output to a pipe may reach the same terminal.
+  // Unless the output goes to a file, stop the progress first: even a pipe may lead to the same terminal.
   if (io.stdout.fd === undefined || !fstatSync(io.stdout.fd).isFile()) stopProgress();
   for (const part of parts) {
     if (!io.stdout.write(part)) await once(io.stdout, "drain");

@@ -26,7 +26,7 @@ export function isDirectory(path: string): boolean {
   try {
     return path !== "-" && statSync(path).isDirectory();
   } catch {
-    // Reading the path as a file reports the error.
+    // Treat an inaccessible path as a file. Reading it later reports the error.
     return false;
   }
 }
@@ -45,7 +45,7 @@ function plansIn(root: string): string[] {
   const skipped: string[] = [];
   const visited = new Set<string>();
   const visit = (directory: string): void => {
-    // Symbolic links can form a cycle.
+    // Skip a directory that was already visited, because symbolic links can form a cycle.
     if (visited.has(realpathSync(directory))) return;
     visited.add(realpathSync(directory));
     for (const name of list(directory)) {

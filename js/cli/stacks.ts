@@ -33,7 +33,7 @@ async function readStacks(paths: readonly string[], terraformBin: string | undef
   const inputs: { name: string; input: Uint8Array }[] = [];
   for (const { name, file } of stackFiles(paths)) {
     const input = await readPlan(file, terraformBin);
-    // The core marks it as an unreadable stack.
+    // Warn about a saved report, but still pass it on, so that the core marks it as an unreadable stack.
     if (savedReportText(input) !== undefined)
       printMessages([`warning: ${file}: a saved report cannot be one of several stacks. Pass it alone.`]);
     inputs.push({ name, input });

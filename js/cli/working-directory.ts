@@ -14,7 +14,8 @@ const STICKY_BIT = 0o1000;
 
 /** Yields candidates relative to the current directory, the most likely first. */
 export function* workingDirectories(file: string, { TF_DATA_DIR }: NodeJS.ProcessEnv): Generator<string> {
-  // An absolute data directory does not identify its configuration, but the lock file does.
+  // Recognize an initialized directory by its data directory. If TF_DATA_DIR is absolute, that is the same
+  // for every configuration, so look for the lock file instead.
   const marker = isAbsolute(TF_DATA_DIR ?? "") ? ".terraform.lock.hcl" : TF_DATA_DIR || ".terraform";
   const isInitialized = (directory: string) => existsSync(join(directory, marker));
   const parents = file === "-" ? [] : ancestors(resolve(dirname(file)));
@@ -22,7 +23,8 @@ export function* workingDirectories(file: string, { TF_DATA_DIR }: NodeJS.Proces
   const nearby = new Set([relative(".", nearest ?? ".") || ".", "."]);
   yield* nearby;
   const others = [...subdirectories()].filter((each) => !nearby.has(each) && isInitialized(each));
-  // Another configuration may have other provider versions, which mark other values as sensitive.
+  // Try another directory only if it is the sole candidate, or its path ends like the plan's. An unrelated
+  // one may have other provider versions, which mark other values as sensitive.
   yield* nearest === undefined && others.length === 1 ? others : namesakes(file, others);
 }
 
