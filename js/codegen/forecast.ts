@@ -69,7 +69,8 @@ export function forecastOf(rules: RuleSet | string | Uint8Array, comparison: Com
 
   const existing = judge({ "*": implementedRules(root) });
 
-  // outputs() makes up for the keys that one side lacks. The elements of a set match only once they are excused.
+  // Once outputs() writes the state, a key that one side lacks is no change. Excuse those keys by rules and
+  // compare again, because the elements of a set match only once their keys are excused.
   const isMadeUpFor = (finding: Finding) =>
     isOneSidedKey(finding) && finding.embedded === null && !isInWholeValue(root, finding.steps);
   const excused = excusingRules(existing.changes.filter(isMadeUpFor));

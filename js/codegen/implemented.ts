@@ -35,7 +35,8 @@ function keywordsOf({ cost, scope, equality }: RuleNode): string[] {
   const written = (term: Term) =>
     term.name === "default-of-empty" ? ["empty-is-missing", term.written] : term.written;
 
-  // An unsupported scope still ends the inherited one. Between two documents, `ignore-remote` does only that.
+  // An empty scope means that its keyword is unsupported, but it still ends the inherited scope. Write it as
+  // `ignore-remote`, which does only that between two documents.
   const scopeKeywords = scope?.length === 0 ? ["ignore-remote"] : (scope ?? []).flatMap(written);
   return [...(cost === null ? [] : [cost]), ...scopeKeywords, ...equality.flatMap(written)];
 }

@@ -57,7 +57,8 @@ export function callOf({ words, literal }: Language, term: Term): string | null 
   const made = words[`${term.name}(…)`];
   const isBare = term.arguments.length === 0 && term.name in words;
   if (made !== undefined && !isBare) return `${namesOf(made)[0]}(${term.arguments.map(literal).join(", ")})`;
-  // Quoted arguments and scope arguments are reasons, which do not affect the code.
+  // Look up a keyword with its argument only if that is an unquoted choice of an equality keyword. Quoted
+  // arguments and scope arguments are reasons, which do not affect the code.
   const hasChoice = term.family === "equality" && /\(\s*[^\s")]/.test(term.written);
   const source = words[hasChoice ? term.written.replaceAll(" ", "") : term.name];
   return source === undefined ? null : (namesOf(source)[0] ?? null);

@@ -18,17 +18,18 @@ export const isExtraKeys = isOneOf("allow-extra", "ignore-keys");
 export const isRelation = ({ kind, name }: Term) => kind === "relation" && name !== "null-is-missing";
 
 const OBSTACLES: readonly ((terms: readonly Term[], at: Surroundings) => boolean)[] = [
-  // The root is always an object with the properties as keys.
+  // An equality keyword at the root, which is always an object with the properties as keys.
   (terms, { last }) => last === null && terms.some(({ family }) => family === "equality"),
-  // `optional` stops the inheritance that these depend on.
+  // `optional` with a keyword that ignores values or extra keys:
+  // it stops the inheritance that they depend on.
   (terms) => terms.some(isOneOf("optional")) && terms.some((term) => isExtraKeys(term) || isIgnore(term)),
-  // Scalar normalizers would not reach a value that has been wrapped in a list.
+  // `one-or-many` with a scalar normalizer, which would not reach a value that has been wrapped in a list.
   (terms) =>
     terms.some(isOneOf("one-or-many")) &&
     !terms.every((term) => isOneOf("one-or-many", "json")(term) || isOrder(term) || isRelation(term)),
-  // Nested rules would have to match keys case-insensitively.
+  // `keys-case-insensitive` with nested rules that name keys, which would have to match in any case.
   (terms, { next }) => terms.some(isOneOf("keys-case-insensitive")) && [...next].some((step) => step !== ANY),
-  // An ignored value is skipped whole, but a nested scope keyword overrides `ignore`.
+  // `ignore` with a nested scope keyword that overrides it: generated code skips an ignored value whole.
   (terms, { inside }) =>
     terms.some(isIgnore) && inside.some((term) => term.family === "scope" && !isIgnore(term)),
 ];

@@ -101,14 +101,16 @@ class Planner {
     const { taken, left } = this.#termsOf(here, "equality", around);
     const equality = (taken ?? []).filter((term) => !(isOrder(term) && further.some(needsPositions)));
 
-    // A string that is not decoded hides the costs inside it.
+    // If generated code cannot decode a string, it cannot see the keys inside that force replacement. The
+    // whole string then becomes immutable, and those rules are reported as widened.
     const embedded = left.some(isEmbedding)
       ? further.filter(({ rule }) => rule.terms.some(forcesReplace))
       : [];
     for (const { rule } of embedded) this.#omit(rule, rule.terms.filter(forcesReplace), WIDENED);
     const cost = this.#costOf(here);
 
-    // `increase-only` and `decrease-only` need values that generated code can order.
+    // `increase-only` and `decrease-only` need values that generated code can order. If a keyword prevents
+    // that, the value becomes immutable, and the keyword is reported.
     const hasDirection = (cost ?? reached.inheritedCost)?.endsWith("-only");
     const unordered = hasDirection
       ? [...equality.filter(hasOwnOrder), ...left.filter((term) => hasOwnOrder(term) || isSize(term))]
@@ -178,7 +180,8 @@ class Planner {
     const candidates = candidatesOf(here, "flag");
     for (const { rule, terms, isPartial } of candidates) {
       if (isPartial) this.#omit(rule, terms, "has no effect");
-      // The core takes the flags of the whole element then.
+      // If a keyed element's key changes, the core takes the flags of the whole element. Generated code still
+      // applies the flag on a member, so report that difference.
       else if (isInKeyedElement && rule.steps.some(isKey))
         this.#omit(rule, terms, "also applies if the element's key changes");
     }
@@ -240,7 +243,8 @@ function advance(open: OpenRule, last: PatternStep, equality: readonly Term[]): 
   const isExact = step === last || step === ANY || (step === ELEMENT && isElement);
   const isUnordered = Number.isInteger(step) && equality.some(isOrder);
   const isPossible = isElement ? step === SOME_ELEMENTS || isUnordered : step === SOME_KEYS;
-  // Options do not reach into embedded documents, or into a value that is wrapped in a list.
+  // Options do not reach into embedded documents, or into a value that is wrapped in a list, so a rule with
+  // an option matches only partially there.
   const isBeyondReach =
     equality.some(isOneOf("json", "one-or-many")) &&
     open.rule.terms.some(({ family }) => family === "option");

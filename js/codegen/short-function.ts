@@ -88,7 +88,7 @@ export function shortFunctionIn(
   const table = converterTable(language, rules, comparison);
   if (table === null) return null;
 
-  // No helper that the function uses drops the engine's keys.
+  // Every helper is expanded, so ENGINE_KEYS needs a value. It can be empty: the helpers in use lack it.
   const slots = { ...table.slots, CALL: call, ENGINE_KEYS: "" };
   const expanded = (each: string) => expand(each, table.features, slots);
   const main = expanded(template);
@@ -111,7 +111,7 @@ function converterTable(
   const material = materialOf(rules, comparison);
   if (wrapperFeatures(material.wrappers).length > 0 || hasRenamedKeys(comparison)) return null;
 
-  // The user's `diff` must skip the keys that only Old has, so their rules do not count.
+  // Drop the rules for the keys that only Old has, because the user's `diff` must skip those keys anyway.
   const outputs = topLevelKeysOf(comparison).keys.flatMap(({ path, isInNew }) =>
     isInNew ? [] : stepsOf(path),
   );

@@ -149,7 +149,8 @@ class TreeWriter {
 
     for (const flag of this.#hasUnique ? (["unique", "stable"] as const) : (["stable"] as const)) {
       const [has, had] = [flags ?? above.flags, above.flags].map((terms) => terms.some(isOneOf(flag)));
-      // Only top-level properties are reported as stable.
+      // Write a flag only if it differs from the inherited one,
+      // and `stable` only down to top-level properties.
       put(flag, has !== had && (flag === "unique" || above.depth <= 1) && this.#value(has));
     }
 
@@ -184,7 +185,7 @@ class TreeWriter {
 
   #putEquality(terms: readonly Term[], put: Put) {
     const isForm = (term: Term) => !isRelation(term) && !isOrder(term) && !isReshaping(term);
-    // A relation sees the output of the normalizers before it.
+    // If normalizers come before a relation in the rule, wrap it in a lambda that applies them to both sides.
     const relations = terms.flatMap((term, index) => {
       if (!isRelation(term)) return [];
       const call = callOf(this.#language, term) ?? "";
@@ -234,7 +235,8 @@ function isSimple(node: RuleNode): boolean {
   const needsWalk = (term: Term) =>
     isRelation(term) || isAbsence(term) || isReshaping(term) || term.name === "keyed";
 
-  // Only a tree tells the removal of a computed input from an edit, or from a key inside a JSON string.
+  // A computed property needs a rule tree if it can force replacement or holds JSON. Flat code cannot tell
+  // its removal from an edit, or from the removal of a key inside the string.
   const canReplace = (cost ?? "mutable") !== "mutable" || options.length > 0;
   const isComputed = scope?.some(isOneOf("computed")) === true;
   if (isComputed && (canReplace || equality.some(isOneOf("json")))) return false;

@@ -30,7 +30,7 @@ export const isOneOf =
 export const patternRule = ({ path, steps, words }: WrittenRule): PatternRule => ({
   path,
   steps,
-  // `secret` only affects display.
+  // Drop `secret`, which only affects display and needs no generated code.
   terms: withFilledEmpties(words.map(termOf).filter(({ name }) => name !== "secret")),
 });
 
