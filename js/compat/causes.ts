@@ -38,7 +38,8 @@ function dependentsByRoot(resources: readonly Resource[]): Map<Resource, Resourc
   }
 
   const roots = new Map<Resource, Resource>();
-  // A source is usually a root, but a trigger can be a dependent itself. A cycle ends where it is first entered again.
+  // Follow a source up to its root, because a trigger can be a dependent itself. In a cycle, the first
+  // resource that is reached twice becomes the root.
   const rootOf = (source: Resource): Resource => {
     const chain = new Set<Resource>();
     let last = source;
@@ -64,7 +65,7 @@ const LINKING_EVENTS: readonly Because["event"][] = [null, "dependency", "trigge
 /** The changing resource behind each cause, or undefined for a cause of the resource's own. */
 function sourcesOf(resource: Resource, lookup: Lookup): (Resource | undefined)[] {
   const { because, causedBy } = resource;
-  // A replaced provider replaces its resources, whatever else changes.
+  // If the first cause is a replaced provider, ignore the others: it replaces its resources in any case.
   const causes = because[0]?.event === "provider" && causedBy ? because.slice(0, 1) : because;
   return causes.map(({ event, of }) => {
     const source = of !== null && LINKING_EVENTS.includes(event) ? lookup(resource, of) : undefined;

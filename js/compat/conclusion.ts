@@ -17,7 +17,8 @@ const forces = ({ forcesReplace }: Difference): boolean => forcesReplace;
 /** Reconstructs a conclusion from the findings and outcomes of a report that was stored without one. */
 export function derivedConclusion(resource: ComparedResource): Conclusion {
   const { plain, verdict, suggested } = resource;
-  // Each list narrows the one before. They drop what is ignored, settled by provider facts, spurious and normalized.
+  // Each list narrows the one before. In order, they drop what is ignored, settled by provider facts,
+  // spurious and normalized.
   const compared = differencesOf(resource).filter((each) => each.class !== "ignored");
   const effective = compared.filter(({ finding }) => finding?.settledBy?.source === undefined);
   const unresolved = effective.filter((each) => each.class !== "spurious");
@@ -78,7 +79,8 @@ function updateVerdict(
 ): PredictedVerdict {
   const includes = (paths: readonly string[] = []) => listedIn(paths, causes).length > 0;
   if (includes(coverage?.conditional)) return "update-or-replace";
-  // Without coverage, only a rule can have predicted a replacement.
+  // The update is definite if the tool stated it, or if rules give the costs. A report without coverage had
+  // such rules if it predicted a replacement, because nothing else could predict one.
   if (happens !== null || (coverage?.hasCostRules ?? plain.action === "replace")) return "update";
   return coverage?.source && !includes(coverage.unlisted) ? "likely-update" : "update-or-replace";
 }

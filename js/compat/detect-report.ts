@@ -39,7 +39,7 @@ function hasReportFields(text: string): boolean {
     const { schema, diagnostics, format, losses } = JSON.parse(text.trimStart());
     return typeof schema === "number" && Array.isArray(diagnostics) && (format ?? losses) !== undefined;
   } catch {
-    // The core reports syntax errors, with a position.
+    // Invalid JSON is no saved report. The core later reports the syntax error, with a position.
     return false;
   }
 }

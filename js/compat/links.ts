@@ -20,7 +20,8 @@ export function compactLink<Content extends LinkContent>(content: Content): Cont
 export function migrateLink<Content extends LinkContent>(content: Content): Content {
   const value = content.oldIs ?? content.olds;
   if (value !== undefined) {
-    // The name that the link lacks is not enumerable, so a round trip returns an equal object.
+    // Define both names. The one that the link lacks is not enumerable,
+    // so a round trip returns an equal object.
     const property = { value, writable: true, configurable: true };
     Object.defineProperties(content, { oldIs: property, olds: property });
   }
