@@ -78,12 +78,13 @@ function allFittingTypes(facts: ProviderFacts, given: readonly string[]): string
       [...names].every((name) => attributes.some((attribute) => attribute.names.includes(name))) &&
       attributes.every((attribute) => !attribute.isRequired || isPresent(attribute)),
   );
-  // A configuration sets nothing that is read-only. Only a state has such keys, and it has an ID.
+  // Without `id`, the document is a configuration, so rule out the types in which one of its keys is
+  // read-only. A state has an ID, and may have such keys.
   const possible = given.includes("id")
     ? fitting
     : fitting.filter(({ attributes }) => !attributes.some((each) => each.isReadOnly && isPresent(each)));
   possible.sort((a, b) => requiredCount(b) - requiredCount(a) || a.type.length - b.type.length);
-  // The `alb` types are other names for the `lb` types.
+  // The `alb` types are other names for the `lb` types, so list each pair once, as `lb`.
   const types = new Set(possible.map(({ type }) => type.replace(/^(aws.)alb/, "$1lb")));
   return [...types];
 }
@@ -99,7 +100,8 @@ function candidatesFor(facts: ProviderFacts, keys: readonly string[]): Candidate
   }
   const lines = inferableLines(facts);
   const entries = new Map(lines.map((line) => line.split("\t") as [string, string | undefined]));
-  // Single words are spelled alike in Pulumi, which only adds its renamed attributes.
+  // Try Pulumi's types only if no Terraform type has the keys. Keys of one word are spelled alike in both, so
+  // for those Pulumi adds only its renamed attributes.
   const ofTerraform = terraformCandidates(entries, keys);
   if (ofTerraform.length > 0) return ofTerraform;
   return keys.every((key) => /^[a-z][^_]*$/.test(key)) ? pulumiCandidates(entries, keys) : [];
@@ -143,7 +145,7 @@ function pulumiCandidates(entries: Entries, keys: readonly string[]): Candidate[
     const attributes = flagsIn(definition).map(([original, flags]) => {
       const name = fold(renames[original] ?? original);
       const plurals = /[LS]/.test(flags) ? [`${name}s`, `${name}es`, name.replace(/y$/, "ies")] : [];
-      // Pulumi generates the name, and takes Azure's location from the resource group.
+      // Do not require these: Pulumi generates the name, and takes Azure's location from the resource group.
       const isSupplied = name === "name" || (name === "location" && type.startsWith("azure:"));
       return {
         names: [name, ...plurals],

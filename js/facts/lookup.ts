@@ -50,7 +50,7 @@ export function resourceTypes(facts: ProviderFacts): string[] {
 
   const { tables, schemas } = facts;
   const types = [...Object.values(tables), schemas].flatMap((table) => table.match(/^[^\t|\n]+/gm) ?? []);
-  // Pulumi's Kubernetes provider has a second entry for each kind.
+  // Omit the entries of Pulumi's Kubernetes provider, which would list each kind a second time.
   return [...new Set(types)].filter((type) => !type.startsWith("pulumi-kubernetes:"));
 }
 

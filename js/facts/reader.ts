@@ -6,7 +6,8 @@ export function tablesIn(script: string): Record<string, string> {
   const tables: Record<string, string> = {};
   for (let at = 1; at < parts.length; at += 2) {
     const [before = "", table = ""] = parts.slice(at - 1, at + 1);
-    // `includes` is many times faster than a regular expression that finds nothing.
+    // Unescape only a table with a backslash:
+    // `includes` is many times faster than a `replace` without a match.
     tables[before.split('"').at(-2) ?? ""] = table.includes("\\") ? table.replace(/\\(.)/g, "$1") : table;
   }
   return tables;
