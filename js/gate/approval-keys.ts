@@ -27,7 +27,8 @@ export function intendedField(key: string, entryKeys: readonly string[]): AllowF
   if (ANNOTATIONS.includes(word)) return undefined;
   const fields = Object.keys(SYNONYMS) as AllowField[];
   const forms = [word, word.replace(/s$/, ""), word.replace(/es$/, "")];
-  // Beside the field itself, a synonym is an annotation, such as `comment` beside `reason`. Two dates, however, conflict.
+  // If the entry has the field itself, a synonym is an annotation and no mistake, such as `comment` beside
+  // `reason`. A synonym of `until` is always reported, because two dates conflict.
   const isOpen = (field: AllowField) => field === "until" || !entryKeys.includes(field);
   return (
     fields.find((field) => forms.some((form) => isWithinOneEdit(form, field))) ??

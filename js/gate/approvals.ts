@@ -16,7 +16,7 @@ const isText = (value: unknown): boolean => typeof value === "string" && value.t
 function isDay(value: unknown): boolean {
   if (typeof value !== "string" || !/^\d{4}-\d\d-\d\d$/.test(value)) return false;
   const time = Date.parse(value);
-  // Date.parse rolls February 30 over into March.
+  // Date.parse rolls February 30 over into March, so check that the date is still the same.
   return !Number.isNaN(time) && new Date(time).toISOString().startsWith(value);
 }
 
@@ -73,7 +73,7 @@ export function applyApprovals(
       warn("expired-approval", `: the exception expired on ${until}.`);
     } else if (matching.size === 0) {
       warn("unused-approval", `: ${whyUnmatched(atAddress.filter(isSameChange), stackNames.length)}`);
-      // It may still approve a change in the earlier of two compared plans.
+      // Register the unused approval anyway: it may approve a change in the earlier of two compared plans.
       tests.set(
         approval,
         (each) => isMatch(each) && (stack !== undefined || each.qualifiedAddress === undefined),

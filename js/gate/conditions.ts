@@ -32,12 +32,13 @@ export function meets(resource: Resource, condition: GateCondition): boolean {
     case "destroy":
       return action === "delete" || mayBeReplaced;
     case "update":
-      // A whole `pulumi up` passes no gate that either of its halves stops.
+      // The output of `pulumi up` has a preview and the applied steps. A replacement also counts as an update
+      // if either part shows it as one, so the whole output fails wherever that part would.
       return (
         action === "update" || reasons.includes("previewed-update") || reasons.includes("applied-update")
       );
     case "any":
-      // Every plan reads the data source of a `check` block.
+      // Reading the data source of a `check` block is no change, because every plan does it.
       return action !== "no-op" && !(action === "read" && reasons.includes("read_because_check_nested"));
     default:
       return action === condition;

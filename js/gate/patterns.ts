@@ -24,11 +24,12 @@ export function onlyMatcher(pattern: string, report: Report): ResourceTest {
   const optionalKey = `(?:${INSTANCE_KEY.source})?`;
   const parts = pattern.split(".").map(sourceOf);
   const prefix = new RegExp(`^${parts.join(`${optionalKey}\\.`)}(?:$|[.[])`, "s");
-  // In a URN, dots and brackets are part of the name.
+  // Match a URN whole, because its dots and brackets are part of the name. Other addresses match by prefix.
   const matches = (address: string) => (isUrn(address) ? whole : prefix).test(address);
   const matchesType = (type: string) =>
     shortToken(type) === shortToken(pattern) || spellingsOf(type).some((each) => whole.test(each));
-  // Pulumi's text can omit URNs, and then a resource is named `type::name`.
+  // Pulumi's text can omit URNs and name a resource `type::name`,
+  // so compare those parts unless both are URNs.
   const matchesName = (address: string) =>
     !(isUrn(address) && isUrn(pattern)) && typeAndName(address) === typeAndName(pattern);
 
