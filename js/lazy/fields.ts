@@ -50,7 +50,7 @@ const LAZY = {
   fixes: ({ stack }, resource) => adviceOf(resource as Resource).map((fix) => fixOf(fix, stack)),
   causes({ handle }): PlanCause[] {
     const [causes, advice] = handle.use((held) => held.causes()) as [string, Advice[][]];
-    // This advice has no snippets, so it needs no tool.
+    // Pass no stack to `fixOf`: it needs the stack's tool only for snippets, and this advice has none.
     const fixesOf = (index: number) => advice[index]?.map((each) => fixOf(each, undefined)) ?? [];
     return (JSON.parse(causes) as PlanCauseFields[]).map((cause, index) => ({
       ...cause,
@@ -67,7 +67,7 @@ const LAZY = {
       options,
     ),
   changedProperties: ({ handle, format, live }) => {
-    // A planner would read an empty list as no changes.
+    // Throw for unreadable input, because a caller would take an empty list to mean that nothing changes.
     if (format === "refused")
       throw new Error("no verdict is available because an input could not be read; see the diagnostics");
     const all = handle.use((held) => held.changedProperties(0)) as ChangedPropertyFields[];

@@ -203,7 +203,7 @@ const SHARED_METHODS = {
 const COMPARISON_METHODS = {
   ...SHARED_METHODS,
   keys(...args: unknown[]) {
-    // The deprecated signature starts with a resource ID.
+    // The deprecated signature starts with a resource ID. Without one, pass 0, the ID of the only resource.
     const withResource = typeof args[0] === "number" ? args : [0, ...args];
     return handleOf(this).keys(...(withResource as Parameters<Handle["keys"]>));
   },

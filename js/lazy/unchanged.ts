@@ -35,7 +35,7 @@ export function unchangedResource(
   instance: InstanceRow,
 ): Resource & ResourceAliases {
   const stated = template.happens;
-  // In Node 20, each copy by object spread would get its own hidden class.
+  // Copy field by field: in Node 20, each copy by object spread would get its own hidden class.
   const happens = stated && {
     action: stated.action,
     order: stated.order,
@@ -73,7 +73,7 @@ export function unchangedResource(
     proposed: suggested,
   });
 
-  // References to an unchanged construct use its name.
+  // Keep the construct's name even though it is unchanged, because references to it are shown by that name.
   const { constructName, templateForm } = template;
   if (templateForm === undefined) return resource;
   return Object.assign(resource, { templateForm }, constructName !== undefined && { constructName });
