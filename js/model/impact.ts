@@ -62,7 +62,8 @@ export function assumedImpact({
     };
   }
 
-  // Earlier releases trusted some safeguards that providers override.
+  // Do not count a safeguard as safe, because earlier releases trusted some that providers override. Only a
+  // resource that is kept, or that holds no data, loses none.
   const isSafe = atStake.holdsData === "no" || atStake.ending === "kept";
   if (isSafe) return { destruction, dataLoss: "no", unknownType: false };
 

@@ -12,7 +12,7 @@ const derivedRows = /* @__PURE__ */ new WeakMap<object, DiffRow[]>();
 export function rowsOf(resource: Pick<Resource, "rows" | "findings" | "groups">): DiffRow[] {
   if (resource.rows !== undefined) return resource.rows;
 
-  // A large group has no values of its own.
+  // A large group has no values of its own, so each of its findings gets a row instead.
   const split = (each: Difference) => (each.group?.old === null ? each.findings.map(differenceOf) : each);
   const rows = derivedRows.get(resource) ?? differencesIn(resource).flatMap(split).map(rowOf);
   derivedRows.set(resource, rows);
@@ -37,7 +37,7 @@ function rowOf(difference: Difference): DiffRow {
   const { path, forcesReplace, finding, group } = difference;
   const { cause, reallyChanges, evidence, suggestion, old, new: now } = finding ?? group;
 
-  // A value that the other side stores only as a hash is probably a secret.
+  // If one side stores only a hash of the other, the value is probably a secret, so omit the text of both.
   const isHashed = [...(suggestion?.rule ?? []), finding?.settledBy?.text].some((rule) =>
     rule?.includes("hash-of"),
   );

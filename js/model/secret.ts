@@ -18,7 +18,8 @@ export interface Secret {
  * ```
  */
 export function secret(value: unknown): Secret {
-  // As own properties, both functions survive a spread, and make `structuredClone` throw instead of losing the value.
+  // As own properties, both functions survive a spread,
+  // and make `structuredClone` throw instead of losing the value.
   const marker = { toJSON: () => "[secret]", [CONTENT]: () => value };
   return marker;
 }
