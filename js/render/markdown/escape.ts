@@ -67,7 +67,7 @@ function format(text: RichText, formatCode: (code: string) => string): string {
     typeof each === "string" ? each.split(WORD).flatMap(quoteWord) : each,
   )) {
     const last = parts.at(-1);
-    // The fences of adjacent code spans would run together.
+    // Merge adjacent code spans, because their fences would run together.
     if (typeof part === "object" && typeof last === "object")
       parts[parts.length - 1] = { code: last.code + part.code };
     else if (part !== "") parts.push(part);

@@ -68,7 +68,8 @@ export function similarHunks(change: ChangeView, title: string, remarks: readonl
   const ofMembers = memberLines(change);
   const areDestroyed = isPlainDeletion(change);
 
-  // The size limit cuts between hunks, so long members get one each.
+  // If the members' lines are too long for one hunk, give each member its own:
+  // the size limit cuts between hunks.
   if (sumBy(ofMembers, ({ length }) => length) > MAX_HUNK_LENGTH && soleDifference(change) === null) {
     const end = [...moreLines(change.members.omitted), ...foldedLines(change)];
     return [
@@ -114,7 +115,7 @@ function editMemberHunks(change: ChangeView, moves: EditView["moves"]): DiffHunk
   const { members, attributes, count } = change;
   const hasMoves = moves.items.length > 0;
   const isSingle = members.items.length === 1;
-  // The line above the diff names it.
+  // If one member covers all the resources, the line above the diff names it, so its hunk may omit the title.
   const isSubject = members.items[0]?.count === count;
 
   return briefMembers(change).flatMap((member) => {

@@ -83,7 +83,8 @@ function diagnosticBlocks({ diagnostics: { items, omitted } }: ReportView): Mark
       rows: items.filter(({ severity }) => severity === "error").map(diagnosticItem),
     },
     {
-      // Only a note says that a fragment is partial, so the size limit must not drop it.
+      // If a note says that the input is a fragment, rank the notes as errors, so that the size limit keeps
+      // them. Nothing else says that the plan is partial.
       kind: items.some(({ code, severity }) => code === "plan-fragment" && severity === "note")
         ? "error"
         : "note",

@@ -16,7 +16,7 @@ const isIn = (names: readonly string[] | undefined, { stack }: SectionView): boo
 export function sharedSections(sections: readonly SectionView[], gate?: GateView): NonEmpty<SectionView>[] {
   const keyOf = (section: SectionView) => {
     const { stack, headline, destructive, updates, others } = section;
-    // Changes that are unread or only counted may differ.
+    // Group no stack with unread or omitted changes: they may differ even if the text is the same.
     if (!stack?.isComplete || destructive.omitted + updates.omitted + others.omitted > 0) return section;
     const text = sectionParts(section, []).flatMap(({ blocks }) => blocks.map(({ rows }) => rows));
     const result = [isIn(gate?.stacks.failed, section), isIn(gate?.stacks.excepted, section)];

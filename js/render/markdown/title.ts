@@ -30,7 +30,7 @@ function ownSymbol(view: ReportView): string {
 
 function headlineOf(view: ReportView, gate?: GateView): string {
   if (view.kind === "plan") {
-    // A headline without a risk would reassure.
+    // If the gate did not pass but no risk was found, show the totals instead of a reassuring headline.
     const contradictsGate = view.risk.worst === "none" && gate !== undefined && gate.result !== "passed";
     return (contradictsGate ? "" : inline(view.risk.headline)) || inline([totalsText(view)]);
   }

@@ -16,7 +16,7 @@ import { changeLines, listLines } from "./change.js";
 import { indent, type Line, paragraphs, richLine, styled, wrap } from "./lines.js";
 
 export function planLines({ causes, summary, risk, sections, resolved }: PlanView, columns: number): Line[] {
-  // The alerts say what any other headline does.
+  // Print the risk headline only if there is no risk. Otherwise the alerts state it, so print the causes.
   const overview = risk.worst === "none" ? plainText(risk.headline) || causes : causes;
   const alerted = alertedResources(summary);
   const print = (alert: PlanAlert) => alertLines(alert, columns);
