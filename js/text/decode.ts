@@ -49,7 +49,7 @@ async function* inflate(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
       if (offset >= bytes.length) controller.close();
     },
   });
-  // Safari cannot iterate over a stream.
+  // Use a reader, because Safari does not support `for await` on a stream.
   const reader = source.pipeThrough(new DecompressionStream("gzip")).getReader();
   try {
     for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) yield chunk.value;

@@ -44,7 +44,7 @@ const hclText = (text: string) => quoted(text).replace(/[$%](?=\{)/g, "$&$&");
 
 export const HCL: Syntax = {
   text: hclText,
-  // A bare `for` would start a for expression.
+  // Quote the key `for`, which would otherwise start a for expression.
   key: (key) => (key === "for" ? hclText(key) : identifierOr(hclText)(key)),
   assigns: " = ",
   words: {},
