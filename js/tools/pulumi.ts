@@ -40,7 +40,7 @@ export const PULUMI: ToolAdvice = {
   ignore: (_, properties) =>
     option("ignoreChanges", pathList(properties, TYPESCRIPT), pathList(properties, PYTHON)),
   move: alias,
-  // A replacement is refused only if the resource is protected in both the state and the program.
+  // Protect the resource in both the state and the program: Pulumi refuses a replacement only if both do.
   protect: ({ address }) => [
     ...shell(
       `# Requires Pulumi 3.168. Also set protect: true in the program.\npulumi state protect ${urnArgument(address)}`,

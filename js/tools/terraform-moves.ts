@@ -55,7 +55,7 @@ export function selectMoves(plan: Plan, stack: Stack): MoveSelection {
   const groups = [...groupBy(renames, ({ blocks, from }) => blocks[0]?.from ?? from).values()];
   withholdDependents(groups);
   for (const group of groups) {
-    // A block moves all its objects, so an obstacle for one holds for all.
+    // A block moves all its objects, so if one of them has an obstacle, omit the moves of all.
     const reasons = group.flatMap(({ reason }) => reason ?? []);
     const reason = reasons.find((each) => each !== "stateful") ?? reasons[0] ?? null;
     for (const rename of group) {
