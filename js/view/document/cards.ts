@@ -99,7 +99,7 @@ export class StackCards {
       else yield* this.#ordinaryParts(group, viewOf);
     }
 
-    // Before sections, the shared card has what stands out from them.
+    // If sections follow, they have the ordinary changes, so call the shared card's remaining ones notable.
     const hasSections = this.#sectionSlots.length > 0;
     const otherTitle = hasSections ? "Notable changes" : "Other changes";
     const hasOtherCards = hasSections || this.#cardCount > 1;

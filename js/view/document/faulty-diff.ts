@@ -22,7 +22,7 @@ function correctsDiff(situation: Situation): boolean {
 export function faultyDiffOf(resource: Resource): ResourceLink | null {
   if (!isDynamic(resource.type) || liveSource(resource) === undefined) return null;
 
-  // A dependent inherits the advice for its root.
+  // Skip the advice that a dependent inherits from its root, which is about another resource's `diff`.
   const own = primaryAdviceOf(resource).filter((advice) => advice.resource.address === resource.address);
   const isFaulty = own.some(({ situation }) => correctsDiff(situation));
   if (!isFaulty || diffArgumentsOf(resource) === null) return null;

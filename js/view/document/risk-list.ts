@@ -35,7 +35,7 @@ export function riskList(plan: PlainPlan, { risk: { worst }, isIncomplete, summa
 
   const inTitle = worst === "none" || UNLINKED_TITLES.includes(worst) ? undefined : risks.get(worst);
   const view = {
-    // The title names a single resource itself.
+    // Link the resources of the title's risk. Omit a single one, which the title names, except for security.
     atRisk: linksTo(inTitle && (inTitle.length > 1 || worst === "security") ? inTitle : []),
     assurance: dataAssurance(risks, worst, !isIncomplete),
     lines: statements.map(riskLine),

@@ -14,7 +14,7 @@ export function spuriousTitle(roots: readonly [Resource, ...Resource[]], view: C
   const label = view.assessment.length > 0 ? spuriousLabel(root) : null;
   if (label === null) return null;
 
-  // A cause that names an edit, drift or a guess says more than the paths do.
+  // If the cause names an edit, drift or a guess, show it instead of the paths, which say less.
   if (!view.causeIsInDiff) return rich`${label}. ${headingOf(view)}`;
 
   const finding = roots.every(differsOnlyInType) ? "a type mismatch" : "equivalent values";

@@ -21,7 +21,8 @@ export function treeOrder(resources: readonly Resource[], group: ChangeGroup): R
     return sourcesOf(resource, group).find((source) => source !== resource && inCard.has(source));
   });
 
-  // The walk has a stack of its own, because a chain can have thousands of links. Cycles come last.
+  // Walk without recursion, because a chain can have thousands of links. The roots are queued first, and then
+  // all resources, so that those in a cycle are placed last.
   const positions = new Map<Resource, RowPosition>();
   const pending: { resource: Resource; above?: RowPosition }[] = [
     ...(bySource.get(undefined) ?? []),

@@ -17,13 +17,13 @@ export function audienceOf(
   report: PlainReport,
   { verbose = false }: ViewOptions,
 ): Pick<VerdictOptions, "isForUser" | "advisesOnResponses"> {
-  // The page always passes its rules, even if they are empty.
+  // The page always passes its rules, even if they are empty, so `{}` counts as no rules.
   const { rules = "{}", oldIs } = withCurrentNames(liveSource(report)?.options ?? {});
   const areOnlyForGate = isStreamObject(conclusionOf(resource)) && isEmptyFile(rules);
   const hasRules = rules !== "{}" && !areOnlyForGate;
   const wantsRules = verbose || hasRules || resource.coverage?.hasCostRules === true;
 
-  // A saved report has no options, but counts the keys that this one skips.
+  // A saved report has no options, so infer `--old-is state` from the count of the keys that it skipped.
   const isOldState = oldIs === "state" || resource.counts.unmanaged > 0;
   return {
     isForUser: !wantsRules && isOfObject(conclusionOf(resource)),

@@ -65,7 +65,7 @@ const addedValues = ({ report }: ComparedObject): unknown[] =>
   rowsOf(report).map((row) => parseJson(row.new?.text ?? row.new?.redactedText ?? "null"));
 
 function mayGrantAccess(object: ComparedObject, values: readonly unknown[]): boolean {
-  // A schema only describes such fields.
+  // A CustomResourceDefinition grants nothing, even if its schema describes fields that control access.
   if (isDefinition(object)) return false;
   return GRANTING_KIND.test(kindOf(object) ?? "") || values.includes(undefined) || hasAccessSetting(values);
 }
@@ -100,7 +100,8 @@ function withOldData(added: ComparedObject, removed: ComparedObject): DiffRow[] 
   const old = rowsOf(removed.report).find(({ path }) => path === "data")?.old;
 
   return rowsOf(added.report).map((row) => {
-    // A diff would present redacted values as equal.
+    // Show `data` as a change from the removed object only if both values are visible. A diff would present
+    // redacted values as equal.
     if (row.path !== "data" || !old?.text || !row.new?.text) return row;
     return old.text === row.new.text ? row : { ...row, kind: "update", old };
   });

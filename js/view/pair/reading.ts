@@ -82,7 +82,7 @@ function generatedSection(keys: readonly ExplainedKey[], names: RichText): PairF
 
 /** Quotes a single short scalar. */
 function storedValue([key, ...others]: readonly ExplainedKey[]): RichText {
-  // Two hunks can print the same path.
+  // Two hunks of a diff can have the same path. The value is then ambiguous, so it is not quoted.
   const [finding, ...namesakes] = key?.object.findings.filter(({ path }) => path === key.path) ?? [];
   const { text, type } = finding?.old ?? {};
 

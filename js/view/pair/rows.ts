@@ -72,7 +72,7 @@ function groupByOpenKey(
     if (row.within === undefined) return byPath.get(row.path);
     if (row.kind !== "delete" || row.class === "ignored") return undefined;
 
-    // An inner row can pair other elements than its findings do.
+    // Match an inner row by pattern, and not by a finding's path: the two can pair different list elements.
     return [withWildcards(row.path), row.path].find((pattern) => patterns.has(pattern));
   });
 }

@@ -14,7 +14,7 @@ export function dependsOnLine(rows: readonly DiffRow[], { referenceNames }: View
   const removed = [...before].filter((id) => !after.has(id));
   const added = [...after].filter((id) => !before.has(id));
 
-  // Two revisions have the same name, so there the logical IDs tell what changes.
+  // Show names, unless two of the resources share one, as two revisions do. Then show the logical IDs.
   const nameOf = (id: string) => referenceNames?.byLogicalId.get(id) ?? id;
   const areDistinct = new Set([...removed, ...added].map(nameOf)).size === removed.length + added.length;
   const list = (ids: string[]) => (areDistinct ? ids.map(nameOf) : ids).join(", ");

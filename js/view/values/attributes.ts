@@ -168,7 +168,7 @@ function optionalValues(
 ): AttributeValue[] {
   const securityOf = ({ path }: AttributeValue) => (isCreated ? securityAt(resource, path) : undefined);
   const weakening = new Set(values.filter((each) => securityOf(each)?.mayWeaken));
-  // A rule's ports and protocol are beside its address range.
+  // Always show the whole block of a weakening value, such as the ports and protocol beside an address range.
   const blocks = new Set([...weakening].map(({ path }) => blockOf(path)).filter((block) => block !== ""));
 
   return topLevelFirst(values)

@@ -77,11 +77,12 @@ export function valueDiff(
   } else if (before && now?.type === "unknown" && isJsonDocument(oldText) && !options.verbose) {
     before.spans = [{ text: "(JSON document)", changed: false }];
   } else if (before?.type === "map" && now?.type === "unknown" && oldText !== null && !options.verbose) {
-    // Most of its entries probably stay, and any may be a secret.
+    // If a map becomes unknown, show only its size: most of its entries probably stay,
+    // and any may be a secret.
     const size = Object.keys(parseJson(oldText) ?? {}).length;
     before.spans = [{ text: `(${pluralize(size, "entry", "entries")})`, changed: false }];
   } else if (before && after && oldText !== null && !options.verbose) {
-    // There is no new value to compare the old one with.
+    // Shorten the old value, because there is no visible new one to compare it with.
     before.spans = limitedSpans(elide(singleLine(oldText), 40), options);
   }
 
@@ -101,14 +102,15 @@ function lineDiff(texts: (string | null)[], options: ViewOptions): DiffLine[] | 
     return null;
   const layouts: ((text: string) => string[] | null)[] = [];
   if (sides.some((text) => text !== null && text.length > MAX_INLINE)) {
-    // A value that is added or removed whole has no lines to compare, and would reach the display limit sooner.
+    // Write multiline strings as heredocs only if both sides exist. A value that is added or removed whole
+    // has no lines to compare, and would reach the display limit sooner.
     const isEdited = sides.every((text) => text !== null && text !== "null");
     const expand = texts.every((text) => text === null || isCollection(text))
       ? collectionLines
       : expandedLines;
     layouts.push((text) => (text === "null" ? [text] : expand(text, isEdited ? asHeredoc : undefined)));
   }
-  // A final line break is easier to see as an escape sequence.
+  // Use no line diff if only outer whitespace differs: a final line break is easier to see as `\n`.
   if (sides.some((text) => text?.trim().includes("\n")) && sides[0]?.trim() !== sides[1]?.trim())
     layouts.push(textLines);
   for (const layout of layouts) {

@@ -37,7 +37,7 @@ export function parseJson(json: string): unknown {
 
 /** Undoes Go's escaping of `<`, `>` and `&`. */
 export function unescapeHtml(json: string): string {
-  // Replacing visits every escape, and a long script has millions.
+  // Return early if there is nothing to undo: `replace` visits every escape, and a long script has millions.
   if (!json.includes("\\u00")) return json;
   return json.replace(/\\(?:u00(3c|3e|26)|.)/g, (escaped, hex?: string) =>
     hex ? String.fromCharCode(Number.parseInt(hex, 16)) : escaped,

@@ -46,7 +46,7 @@ function placeLine(line: number, text: string, previous: Ancestor | undefined): 
 /** Returns the indexes of the ancestors of the changed lines, and of the names of the list items among them. */
 export function ancestorLines(lines: readonly string[], isChanged: (index: number) => boolean): Set<number> {
   const needed = new Set<Ancestor>();
-  // A blank line or a comment leaves this as it is, and so shares the ancestors of the line above.
+  // A blank line or a comment does not update `current`, and so shares the ancestors of the line above.
   let current: Ancestor | undefined;
 
   for (const [line, text] of lines.entries()) {

@@ -180,7 +180,8 @@ function collapseDependents(
 ): NodeContents[] {
   const withChildren = new Set([...parents.values()].flat().map(({ resource }) => resource));
 
-  // Instances with different rows get their own lines, so their dependents cannot share one either.
+  // Collapse instances only if their own rows and those of their parents are equal. Parents with different
+  // rows get separate lines, so their dependents cannot share one.
   const rowsOf = (resource: Resource) => (parents.has(resource) ? JSON.stringify(editsOf(resource)) : "[]");
   const keyOf = (resource: Resource) => {
     const ofParents = new Set(parents.get(resource)?.map((parent) => rowsOf(parent.resource)));
@@ -188,7 +189,7 @@ function collapseDependents(
     return [resource.condition, rowsOf(resource), ...[...ofParents].sort()].join();
   };
 
-  // The links of a chain stay apart, although their names may differ only in a number.
+  // Do not collapse resources that depend on each other, even if their names differ only in a number.
   const sets = collapse([...parents.keys()]).flatMap((all) => {
     const members = new Set(all);
     const isChain = all.some((each) => parents.get(each)?.some(({ resource }) => members.has(resource)));
@@ -199,7 +200,7 @@ function collapseDependents(
     const heading = resourceHeading(resource);
     const isNotable = mayLoseData(heading) || editsOf(resource).length > 0 || heading.logicalId !== undefined;
     const staysApart = others.length > 0 || withChildren.has(resource) || isNotable;
-    // As a key, the resource itself equals no other.
+    // Use the resource itself as the key, so that it is grouped with no other.
     if (staysApart) return resource;
     return JSON.stringify([
       resource.type,

@@ -46,7 +46,8 @@ export function defaultFixes({ roots: [root], dependents }: AdvisedGroup, option
     return (primary || isFromNewerRelease) && isRelevant;
   };
 
-  // Wording a fix costs far more than choosing it, and most changes of a large plan show none.
+  // If no advice would be shown, return before reading `fixes`, which words every fix. That costs far more
+  // than choosing one, and most changes of a large plan show none.
   if (!isQuestion && !isRisky && isLive(root) && !primaryAdviceOf(root).some(isShown)) return [];
 
   const fixes = isQuestion ? root.fixes : root.fixes.flatMap(forReview);

@@ -33,7 +33,7 @@ export function editedDocuments(documents: readonly Resource[], resources: reado
   const statements = new Map(documents.map((each) => [each, newStatements(each)]));
   const allNew = new StatementSet([...statements.values()].flatMap((all) => all ?? []));
 
-  // Many documents share their old policies.
+  // Cache the result for each set of old policies, because many documents share one.
   const lostDenials = new Map<StatementSet, boolean>();
   const losesDenial = (old: StatementSet): boolean => {
     const isLostDeny = (before: Statement) =>

@@ -26,7 +26,7 @@ export function effectsView(
   const members = membersOf(group);
   const byVerb = groupBy(sets, ([first]) => actionLabel(first, "statement"));
   const actions: EffectsView["actions"] = [...byVerb].map(([verb, same]) => {
-    // Resources with different orders have their own rows, which state them.
+    // State an unusual order of replacement only if all these resources share it. Otherwise their rows do.
     const [order, ...others] = new Set(same.map(([first]) => unusualOrderOf(first)));
     return { verb, ...(others.length === 0 && order && { order }), subject: subjectOf(same, qualified) };
   });

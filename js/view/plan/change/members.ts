@@ -57,7 +57,8 @@ export function variantReader(options: ViewOptions, cause?: PlanCause): (resourc
   return (resource) => {
     const isRenamed = resource.because[0]?.event === "renamed";
     const variant = read(resource);
-    // Changes over the limit may differ although the rows are equal.
+    // A resource that hides changes over the limit gets its own key:
+    // they may differ although its rows are equal.
     const overflow = variant.folded.find(({ reason }) => reason === "overflow");
     if (!isRenamed && resource.previousAddress === null && !overflow) return variant;
 
@@ -86,7 +87,8 @@ export function groupValues(
 
   const variantOf = reader ?? variantReader(withJoinedHolders(roots, options));
   const candidates = roots.some(hasOwnSentences) ? undefined : candidatesOf(roots);
-  // A large group is judged by its candidates, and by every root that a reader must see.
+  // In a large group, compute the rows only of the candidates and, if `reader` is given, of every root that
+  // may weaken security.
   const examined = candidates
     ? [...new Set([...candidates.resources, ...(reader ? roots.filter(mayWeaken) : [])])]
     : roots;

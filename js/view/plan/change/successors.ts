@@ -92,10 +92,10 @@ export function counterpartDiff(old: Resource, created: Resource, options: ViewO
     keepsOldValues: !isRevision(old),
   });
 
-  // A created resource has many unknown values, which would bury the known differences.
+  // List the unknown values last. A created resource has many, which would bury the known differences.
   const ordered = [...shown.filter((row) => !isUnknown(row)), ...shown.filter(isUnknown)];
 
-  // Without a new value beside it, an old one would be abbreviated.
+  // Format a row with an unknown new value verbosely, because its old value would otherwise be abbreviated.
   const changed = withOneCondition(
     ordered,
     (row) => attributeView(row, isUnknown(row) ? { ...options, verbose: true } : options, created),

@@ -52,7 +52,7 @@ function callText(call: ProviderCall, context: CallContext): RichText {
       : [],
   ]);
 
-  // A disagreement names its own method.
+  // Without a result, do not prefix the method's name, because each disagreement names its own.
   return result.length === 0 ? text : rich`${capitalize(method)}${qualifierOf(call, context)}: ${text}`;
 }
 

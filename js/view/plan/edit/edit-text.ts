@@ -20,7 +20,8 @@ const HEADINGS = {
   substitution: valueHeading,
   shift: (cause) => rich`${listName(cause)} ${likely(cause)}changed${SHIFTS}`,
   reorder: (cause) => rich`${listName(cause)} was ${likely(cause)}reordered`,
-  // A cause has a path only if there is a single element.
+  // The cause has a path only if exactly one element was inserted or removed. Otherwise, say only that the
+  // list is longer or shorter.
   insertion: (cause) =>
     cause.path === null
       ? rich`${listName(cause)} is ${likely(cause)}longer${SHIFTS}`
@@ -78,7 +79,7 @@ function valueHeading(cause: PlanCause): RichText {
   const argument = isArgument(source) ? undefined : cause.sources.find(isArgument);
   const subject =
     source.kind === "data" ? rich`The result of ${sourceName(source)}` : sourceName(source, "The");
-  // Whole values are in the diff.
+  // Quote the old and new text only if it is part of a value. The diff already shows whole values.
   const detail = became && path === null ? rich`: ${became}` : "";
   const through = argument ? rich`, through ${sourceName(argument)}` : "";
   return rich`${subject} ${probable ? "likely " : ""}changed${through}${detail}`;
@@ -97,7 +98,8 @@ function keyHeading({ old, new: now, sources }: PlanCause): RichText {
 
 function deferralHeading({ sources, reads, pending }: PlanCause): RichText {
   const count = pluralize(reads.length, "data source");
-  // Without the configuration, the input shows neither `depends_on` nor what the data sources wait for.
+  // Without the configuration, the input shows neither `depends_on` nor what the data sources wait for, so
+  // say only that they are read later.
   if (pending.length === 0) {
     const block = sources[0]?.block ?? "";
     const place = block.startsWith("module.") ? rich` in ${code(block)}` : "";

@@ -94,7 +94,7 @@ const isAtRisk = (resource: Resource): boolean =>
   mayLoseData(resourceHeading(resource)) || resource.atStake?.caveat === "identifier" || mayWeaken(resource);
 
 function editSummary(cause: PlanCause, group: ChangeGroup, options: ChangeOptions): EditView {
-  // The heading names a renamed construct, and so lacks its new logical ID.
+  // For a renamed construct, list the created resources, because the heading lacks their new logical IDs.
   const isRenamedConstruct =
     cause.kind === "rename" && group.created.some(({ constructName }) => constructName);
   const listsCreated = cause.kind === "key" || isRenamedConstruct;

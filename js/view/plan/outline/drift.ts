@@ -74,7 +74,7 @@ function isOverwritten(drift: Resource, change: Resource | undefined): boolean {
 
 /** Drift in security settings, worst first. If drift is what the input is about, the rest follows. */
 export function listedDrift({ drift, resources }: StackContents, tool: Tool | undefined): Resource[] {
-  // A tool that saves plans lists no resources in a refresh. Others list them as unchanged.
+  // Recognize a refresh: a tool that saves plans then lists no resources, and others list them as unchanged.
   const isRefresh = tool?.appliesPlan ? resources.length === 0 : !resources.some(hasAction);
   const listsAll = isRefresh || resources.some(isPast);
   return drift

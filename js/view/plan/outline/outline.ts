@@ -245,7 +245,8 @@ function categorize(
 function similarGroups(resources: readonly Resource[], index: PlanIndex): ChangeGroup[] {
   const { causesOf } = index;
 
-  // A row that names its edit or its successor stands alone.
+  // A resource with a successor gets its own group. One that an edited value changes is grouped only with
+  // others of that edit, because its row names the edit.
   const keyOf = (resource: Resource) => {
     if (index.successorOf(resource)) return resource;
 
@@ -253,7 +254,8 @@ function similarGroups(resources: readonly Resource[], index: PlanIndex): Change
     return first?.kind === "value" ? first : similarityKey(resource);
   };
 
-  // Only the instances of one resource share a cascade, because others would hide which root affects what.
+  // If the roots have dependents, keep only the instances of one resource together. A cascade that is shared
+  // more widely would hide which root affects what.
   const separate = (roots: NonEmpty<Resource>): NonEmpty<Resource>[] =>
     roots.length > 1 && causesOf(roots).some(({ affects }) => affects.length > 0) ? collapse(roots) : [roots];
 
@@ -296,7 +298,8 @@ function similarityKey(resource: Resource): string {
     isOnlyNamed(resource),
     impactKey(resource),
     securityKey(resource),
-    // Equal rows may come from an edit in one dynamic resource, and from the state in another.
+    // Separate dynamic resources by their fix: equal rows may come from an edit in one,
+    // and the state in another.
     isDynamic(resource.type) && resource.fixes[0]?.kind,
     ...new Set(causes),
   ].join("\n");

@@ -50,7 +50,7 @@ export function candidatesOf(roots: readonly Resource[]): Candidates | null {
       .slice(0, MAX_CANDIDATES)
       .flatMap(({ resources }) => resources),
     variants: variants.length,
-    // Sketches do not cover the selectors and context of list elements.
+    // Assume that any path inside a list element varies, because sketches lack its selector and context.
     varies: (path) =>
       isInElement(path) || bases.some((base) => base.startsWith(baseOf(path)) || path.startsWith(base)),
   };

@@ -39,7 +39,8 @@ export function sectionRows(
   const documents = outline.unchanged.filter(isDeferredDocument);
   const shownDocuments = options.verbose ? documents : notableReads(outline, resources);
 
-  // A note names the standing changes, but not the user's edits to the same resources.
+  // Show a standing change only in verbose output, or if the user also edited one of its resources. A note
+  // already names standing changes, but not such edits.
   const isShown = (group: ChangeGroup) => options.verbose || !membersOf(group).every(onlyFollowsLatest);
   const updates = [...outline.updates, ...outline.standing.filter(isShown)];
 
@@ -73,7 +74,8 @@ export const tableLines = ({ accessTables = [] }: ChangeOptions): string[][] =>
   accessTables.map((table) => table.split("\n"));
 
 export function traceViews(resources: readonly Resource[], options: ChangeOptions): SectionView["traces"] {
-  // A provider log has calls for every resource, and other inputs have none.
+  // The first few resources tell whether this is a provider log: it has calls for all,
+  // and other inputs for none.
   const limit = limitOf("secondary", options);
   const isLog = resources.slice(0, limit).some(({ conversation }) => conversation.length > 0);
 

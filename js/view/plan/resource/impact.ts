@@ -88,7 +88,8 @@ function stakeText(atStake: Stake, happens: Resource["happens"]): RichText {
   if (atStake.caveat === "superseded")
     return rich`${text} References to it switch to a new resource, which starts without its data.`;
 
-  // A safeguard protects the old object, and is easily taken to mean that nothing is lost.
+  // If a resource with a safeguard is replaced, add that its data is not carried over. The safeguard protects
+  // only the old object, but is easily taken to mean that nothing is lost.
   const hasSafeguard = atStake.ending !== "deleted" && atStake.holdsData === "surely";
   if (!hasSafeguard || happens?.action !== "replace") return text;
   if (atStake.ending.startsWith("refused"))

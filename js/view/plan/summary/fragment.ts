@@ -66,7 +66,8 @@ const INPUT_NOTES: readonly Diagnostic["code"][] = [
 function repeatsDeclarations({ code, notes }: Diagnostic, { format, declarations }: PlainPlan): boolean {
   if (declarations === undefined || code !== "prediction-cause") return false;
 
-  // Two templates have other causes too, such as a supplied value, but those list no edits.
+  // For two templates, only a diagnostic that lists edits in its notes repeats the rows. One without notes
+  // has another cause, such as a supplied value.
   return !isPredicted(format) || notes.length > 0;
 }
 
@@ -84,7 +85,8 @@ export function shownDiagnostics(report: PlainPlan, options: ViewOptions = {}): 
   const omitted = new Set(notes.filter((note) => note !== first && note !== nextStep));
   const shown = relevant.filter((each) => !omitted.has(each));
 
-  // A fragment has one note, which then also says how to get the values.
+  // If an update lacks values and the note on how to get them was omitted, append it to the one note on the
+  // input, or else show it by itself.
   const formatNote = all.find(isFormatNote);
   if (formatNote === undefined || shown.includes(formatNote) || !hasBareUpdate(report)) return shown;
   if (first === undefined) return [...shown, formatNote];

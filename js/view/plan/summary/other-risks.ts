@@ -44,7 +44,7 @@ function dataStatements(risks: Risks, worst: RiskView["worst"]): RiskStatement[]
   const statements: RiskStatement[] = [];
   for (const [kind, resources] of risks) {
     const alert = DATA_ALERTS[kind];
-    // Deferred changes have a paragraph of their own.
+    // Skip the worst risk, which the headline states, and deferred changes, which have their own paragraph.
     if (alert === undefined || kind === worst || kind === "deferred") continue;
 
     const text = kind === "unknown" ? unknownTypesText(resources) : alert.describe(resources);

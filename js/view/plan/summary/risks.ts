@@ -88,7 +88,8 @@ export function dataRiskOf(resource: Resource): RiskKind | null {
 function isStanding(resource: Resource): boolean {
   if (resource.followsLatestValue) return true;
 
-  // A report from an earlier release marks only the resources that read the value.
+  // A report from an earlier release marks only the resources that read the value. For the others, accept a
+  // possible loss whose every cause is `latest-value`.
   if (!isLost(resource) || happensTo(resource).certainty !== "possible") return false;
   return resource.because.length > 0 && resource.because.every(({ event }) => event === "latest-value");
 }
@@ -103,7 +104,7 @@ function leavesDataBehind(resource: Resource): boolean {
 
 function destructionOf(resource: Resource): RiskKind | null {
   if (resource.impact.destruction === "deferred") {
-    // The alert on its data already says that it is deferred.
+    // Report no deferred destruction if the resource has a known data risk: that alert says it is deferred.
     return (dataRiskOf(resource) ?? "unknown") === "unknown" ? "deferred" : null;
   }
   return isNotableLoss(resource) && !isPast(resource) && !isStanding(resource) ? "destruction" : null;

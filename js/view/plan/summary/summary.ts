@@ -38,7 +38,8 @@ export const isCompletePlan = (report: PlainPlan): boolean =>
 
 /** The counts of actions, which are known before any cause or risk. Undefined if no resource changes. */
 export function earlyTotals(report: PlainPlan): string | undefined {
-  // Telling a revision from a replacement takes the analysis, and only a template's totals depend on it.
+  // Only a template's totals tell revisions from replacements, which takes the analysis. For any other plan,
+  // count the stated actions.
   const { resources } = report;
   const totals = resources.some(isDeclared) ? headlineTotals(resources) : actionTotals(resources);
   if (totals.length === 0) return undefined;
