@@ -25,7 +25,8 @@ export function toHtml(report: PlainReport, options: HtmlOptions = {}): string {
   checkOutputOptions(options);
   const { title, gate: result } = options;
 
-  // The CommonJS build has its own copy of this module's imports, so only `toJSON` tells a live report from a stored one.
+  // Tell a live report from a stored one by `toJSON`. This module cannot look it up, because the CommonJS
+  // build has its own copy of the imports.
   const isStored = typeof Object(report).toJSON !== "function";
   const current = isStored ? migrateReport(report) : report;
   const gate = gateViewOf(result, { verbose: true, surface: "html" });
