@@ -12,7 +12,8 @@ let request: (FrameRequest & { origin: string }) | undefined;
 if (window.parent !== window) {
   window.addEventListener("message", (event) => event.source === window.parent && receive(event));
   element.addEventListener("why-replace-verdict", ({ detail }) => {
-    // The parent never learns about documents that the reader pastes into the frame.
+    // Send a verdict only for the parent's own documents,
+    // never for those that the reader pastes into the frame.
     if (request === undefined || DOCUMENTS.some((name) => element[name] !== request?.inputs[name])) return;
     send({ kind: "verdict", id: request.id, verdict: detail }, request.origin);
   });
@@ -27,7 +28,7 @@ function receive({ data, origin }: MessageEvent) {
   request = { ...message, origin };
   document.documentElement.setAttribute("data-theme", theme);
   Object.assign(element, inputs);
-  // Unchanged documents get a verdict too.
+  // Force an analysis, so that the request gets a verdict even if its documents are unchanged.
   element.requestUpdate("old");
 }
 

@@ -28,7 +28,7 @@ function applyTheme(chosen?: Theme): Theme {
     if (chosen !== undefined) localStorage.setItem(THEME_KEY, chosen);
     theme = THEMES.find((name) => name === localStorage.getItem(THEME_KEY)) ?? theme;
   } catch {
-    // A sandboxed page has no storage.
+    // A sandboxed page has no storage, so the theme applies without being saved.
   }
   document.documentElement.setAttribute("data-theme", theme);
   themeButton.ariaLabel = themeButton.title = `Theme: ${theme}`;

@@ -34,7 +34,8 @@ export class PlainEditor {
 
     area.placeholder = options.placeholder;
     area.rows = options.text.split("\n").length;
-    // Only the editor has the ID, because the code that finds it goes on to select a range.
+    // Do not copy the ID to this text area: code that finds the ID expects the full editor,
+    // to select a range.
     const { id: _, ...attributes } = options.attributes;
     for (const [name, value] of Object.entries(attributes)) area.setAttribute(name, value);
   }

@@ -100,7 +100,7 @@ export class WorkerClient {
         call?.reject(data.isForUser ? new DisplayError(data.error) : new Error(data.error));
       else call?.resolve(data.result as never);
     });
-    // A worker usually crashes because it is out of memory.
+    // Report a crash as a RangeError, because a worker usually crashes when it is out of memory.
     const crash = () => this.#worker === worker && this.stop(new RangeError("the worker crashed"));
     worker.addEventListener("error", crash);
     worker.addEventListener("messageerror", crash);

@@ -42,7 +42,7 @@ const MAX_EXCERPTS = 100;
 export async function readDocuments({ old, new: now, plan }: Sources): Promise<InputContents> {
   if (Array.isArray(plan)) {
     const names = stackNames(plan.map(({ name }) => name));
-    // Browsers do not expose folders, so files may share a name.
+    // Browsers do not expose folders, so files may share a name. If any do, number all the stacks.
     const areUnique = new Set(names).size === names.length;
     const stacks = [];
     for (const [index, file] of plan.entries())
@@ -140,7 +140,7 @@ export function withExcerpts(
     const { document, range, severity } = diagnostic;
     const content = contents[document];
     if (index >= MAX_EXCERPTS || severity !== "error" || !range || content === undefined) return diagnostic;
-    // The core's offsets count a byte order mark, which decoding removes.
+    // Put back the byte order mark that decoding removes, because the core's offsets count it.
     texts[document] ??= (hasByteOrderMark(content) ? "\uFEFF" : "") + textOf(content);
     return { ...diagnostic, excerpt: excerpt(texts[document], range.start) };
   });

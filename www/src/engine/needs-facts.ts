@@ -19,7 +19,7 @@ export function needsFacts(report: Report, settings: Settings): boolean {
   const { providerFacts, infersType, rules, type } = settings;
   if (isPlan(report)) return report.format !== "refused";
   if (providerFacts === false) return false;
-  // Even with rules, a fitting type masks its sensitive values.
+  // Without a type, inference needs the facts even if there are rules: a fitting type masks sensitive values.
   if (infersType && (!type || rules === NO_RULES)) return true;
   if (isCustomType(type)) return statesType(report, settings);
   return Boolean(report.coverage?.type) || mayDifferInShape(report);

@@ -24,7 +24,8 @@ export function questionKeys(report: Comparison, settings: Settings): QuestionKe
   const { section } = parseRules(settings.rules, { type: settings.type ?? "", address: null });
   const rules = filterKeywords(settings.rules, section, paths, onlyMasks);
 
-  // Once the keys count as removed, an inferred type skips those that it computes. That is no answer.
+  // Once the keys count as removed, an inferred type skips those that it computes. Mark them separately, so
+  // that they are not taken for the user's answer that the service sets them.
   const byType = new Set(settings.oldIs === "inputs" ? report.conclusion.inferred?.unset : []);
   const keysOf = (comparison: Comparison) =>
     openKeyViews(comparison, {}).map((key) => {

@@ -42,7 +42,7 @@ export async function savedReportIn(source: Source): Promise<string | undefined>
   try {
     return mayBeSavedReport(await headOf(source)) ? savedReportText(await readSource(source)) : undefined;
   } catch {
-    // The worker reports an unreadable file.
+    // Treat an unreadable file as no saved report. The worker later reports the error.
     return undefined;
   }
 }

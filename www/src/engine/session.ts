@@ -75,7 +75,7 @@ export class Session {
     const report = this.#decide({ ...this.#redactedSettings, reveal });
     try {
       const live = { report, withoutRules: () => this.#reportWithoutRules() };
-      // Some fields are read lazily, which fails once the report is disposed.
+      // Clone the detail to read its lazy fields now, which would fail once the report is disposed.
       return structuredClone(new Presenter(report, live, this.presenter).detail(selection));
     } finally {
       report.dispose();
@@ -123,7 +123,7 @@ export class Session {
       (path): KeywordEdit => ({ path, keywords: ["immutable"], families: ["cost"] }),
     );
     const rules = editRules(NO_RULES, { type: "", address: null }, { together });
-    // The resource is the user's own, whichever known type its keys fit.
+    // Turn off type inference: a dynamic resource is the user's own, whichever known type its keys fit.
     return { ...documents, rules, options: { typeInference: false } };
   }
 
@@ -151,7 +151,8 @@ export class Session {
     if (!withSuggestions) return this.settings.rules;
     if (isPlan(report) || !report.conclusion?.inferred) return this.#suggestedRules(report);
 
-    // The exported code lacks the facts of an inferred type, so it needs the rules that they make unnecessary.
+    // The exported code lacks the facts of an inferred type, so take the suggestions from a comparison
+    // without inference. Those include the rules that the facts made unnecessary.
     const untyped = this.#decide({ ...this.#redactedSettings, typeInference: false });
     try {
       return this.#suggestedRules(untyped);

@@ -16,7 +16,7 @@ const PARAGRAPH = /.+?(?:\n{2,}|$)/gs;
 
 /** The parts add up to the source. */
 export function sourceParts({ usage, imports }: Language, source: string): SourcePart[] {
-  // A separating line follows the usage.
+  // The opening is the usage comment, plus the one separating line that follows it.
   const opening = `${source.split("\n", usage.length + 1).join("\n")}\n`;
   const { head, rest } = splitAtDivider(source.slice(opening.length));
 

@@ -49,7 +49,8 @@ const METHODS = {
   },
   async classify(source: Source): Promise<InputKind> {
     const content = await readSource(source);
-    // Documents arrive one at a time, so the first must wait for the second.
+    // Do not take a YAML document for a plan, even if some lines resemble one. Documents arrive one at a
+    // time, so it may be the first of a pair.
     if (!areYamlDocuments(content) && isPlanInput(content)) return "plan";
     return splitSides(content) ?? (isDiff(content) ? "diff" : "document");
   },
@@ -68,11 +69,12 @@ const METHODS = {
     schemas?: string,
   ): AnalysisReply | null {
     const settings = withFacts(given);
-    // Input that is large and likely to need the facts is not analyzed twice to find out.
+    // Before the facts are loaded, try without them only for a pair that is small or has a custom type. Other
+    // input likely needs them, so ask for them now instead of analyzing it twice.
     const triesWithout =
       "old" in documents && (documents.old.length <= FIELD_LIMIT || isCustomType(given.type));
     if (facts === undefined && !triesWithout) return null;
-    // Only a plan is compared with the previous report, so other input can reuse its memory.
+    // Only a plan is compared with the previous report. For other input, free that report's memory first.
     if (!("plan" in documents)) closeSession();
     const analyzed = analyze(documents, settings, schemas, session?.report);
     closeSession();
@@ -83,7 +85,8 @@ const METHODS = {
     if (isPlan(analyzed.report)) postMessage({ totals: earlyTotals(analyzed.report) } satisfies Progress);
 
     session = new Session(analyzed.report, settings);
-    // A restored plan inherits the secrets of the one that it replaces, but is not a revision of it.
+    // A restored plan, as after an undo, inherits the secrets of the one that it replaces. It is no revision
+    // of that plan, so do not report what changed since.
     sincePrevious = isRestored && "plan" in documents ? undefined : analyzed.sincePrevious;
     return outcome(selection);
   },

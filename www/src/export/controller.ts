@@ -106,7 +106,7 @@ export class ExportController {
     if (this.dialog === undefined) return;
 
     this.dialog.wantsModule = wantsModule;
-    // "Copied" would refer to the other text.
+    // Clear the status, because "Copied" would refer to the text that is no longer shown.
     this.dialog.status = undefined;
     this.context.host.requestUpdate();
   }
@@ -128,7 +128,7 @@ export class ExportController {
     const shown = dialog && shownText(dialog);
     const blob = Promise.resolve(shown ?? this.#generate(kind, false)).then(({ blob }) => blob);
     const status = await copy(context, blob, `Copied: ${EXPORTS[kind].name}`).catch(() => NOTHING_TO_COPY);
-    // A modal dialog covers the toast.
+    // If the dialog is open, show the status in it, because it would cover a toast.
     if (dialog) dialog.status = status;
     else context.announcer.toast(status);
     context.host.requestUpdate();

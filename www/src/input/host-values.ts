@@ -10,7 +10,7 @@ export function documentSource(value: unknown, name: string): Source {
   const json = encodedSide(value, name);
   if (typeof json !== "string") return new Blob([new Uint8Array(json)]);
 
-  // Parsing would round a large integer.
+  // Indent the JSON only if it survives parsing unchanged, because parsing rounds a large integer.
   const parsed: unknown = JSON.parse(json);
   return JSON.stringify(parsed) === json ? JSON.stringify(parsed, null, 2) : json;
 }

@@ -32,7 +32,7 @@ function hidesOtherMarks(list: Row, rows: readonly Row[]): boolean {
 
 export function questionMarks({ pattern, ranges, isComputed, isComputedByType }: QuestionKey): Mark[] {
   const isSkipped = isComputed || isComputedByType;
-  // They are gray, so that the edit stands out.
+  // Use the gray tone of ignored keys, so that the user's edit stands out from these marks.
   const tone = `ignored ${isSkipped ? "is-skipped" : "is-undecided"}`;
   const title = `${pattern}: ${isSkipped ? "Set by the service" : "Only in Old"}`;
   return ranges.map((range) => ({ path: pattern, tone, isLinked: false, range, title }));

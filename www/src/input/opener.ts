@@ -56,7 +56,7 @@ export class Opener {
     if (isInsertion(field, text)) return false;
 
     if (target.hasExample()) field.select();
-    // The field keeps the example until the editor pastes over it.
+    // Leave the example, but keep its text in this field until the editor pastes over it.
     if (leavesExample) target.leaveExample({ [side]: host[side] });
 
     const isWhole = replacesField(field, text);

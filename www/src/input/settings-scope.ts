@@ -47,8 +47,8 @@ function foreignSides(
   const knownShare = (some: PairKeys["keys"]) =>
     some.filter(({ path }) => known.has(path)).length / some.length;
 
-  // A small document can share half of its keys by chance, as with `name`. Both documents together then
-  // decide, unless the resource is only an example.
+  // A small document can share exactly half of its keys by chance, as with `name`. It is then foreign if the
+  // resource is an example, or if less than half of both documents' keys are known.
   return SIDES.filter((side) => {
     const share = knownShare(keys.filter((key) => (side === "old" ? key.isInOld : key.isInNew)));
     return share < 0.5 || (share === 0.5 && (exampleSides !== undefined || knownShare(keys) < 0.5));
@@ -62,10 +62,10 @@ export const isOtherResource = (scope: SettingsScope, compared: PairKeys): boole
 export function afterComparison(scope: SettingsScope, compared: PairKeys, inputs: Inputs): SettingsScope {
   if (compared.keys.length === 0 || foreignSides(scope, compared).length > 0) return scope;
 
-  // An example keeps its own keys, so that it also ends if they are edited one by one.
+  // Do not update an example's keys, so that the example also ends if they are edited one by one.
   if (scope.exampleSides && scope.resource) return scope;
 
-  // Between two pastes, the documents state different types, and so none.
+  // Keep the previous type if the pair states none, as between two pastes, when its documents' types differ.
   const resource = { ...compared, statedType: compared.statedType ?? scope.resource?.statedType ?? null };
   return { ...scope, resource, used: scope.exampleSides ? scope.used : settingValues(inputs) };
 }

@@ -31,7 +31,7 @@ export class TypeField {
   render(onType: (type: string) => void): View {
     const { host, analysis, navigation } = this.context;
     const pair = analysis.result?.pair;
-    // Once the user types, the documents have a type, and so no candidates.
+    // Update the candidates only while the documents have no type. Once the user types one, there are none.
     if (!pair?.coverage?.type) this.#fitting = pair?.candidates ?? [];
     if (pair?.inferred && host.type === "" && !this.#hasFocus) return this.#inferredView(pair.inferred.type);
 

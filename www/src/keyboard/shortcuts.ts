@@ -30,7 +30,7 @@ export function keyName(event: Key, focus: Focus, singleKeys: boolean): string |
   const control = event.ctrlKey || event.metaKey;
   const shift = event.shiftKey ? "Shift+" : "";
   if (key === "F6") return `${shift}F6`;
-  // With other keys, Alt types a character on some keyboards.
+  // Alt is a shortcut only with Enter, because with other keys it types a character on some keyboards.
   if (altKey) return key === "Enter" && !control ? "Alt+Enter" : undefined;
   if (control && key === "Enter") return "Ctrl+Enter";
   if (control) return focus === "text" ? undefined : `Ctrl+${shift}${key.toUpperCase()}`;

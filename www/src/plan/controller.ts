@@ -127,7 +127,7 @@ export class PlanController implements ReactiveController {
   }
 
   close(id: number): void {
-    // A member of a folded row leaves the page, and its name takes the focus.
+    // Closing a member of a folded row removes it from the page, so move the focus to its name.
     if (this.opened.delete(id)) void this.context.navigation.recover(`[data-member="${id}"]`);
   }
 
@@ -206,7 +206,7 @@ export class PlanController implements ReactiveController {
     if (filter !== this.filter && Object.hasOwn(filterCounts, filter)) this.setFilter(filter as Filter);
     if (!resource) return;
 
-    // Later batches would move the row out of view.
+    // Wait for all rows before going to the resource, because later batches would move it out of view.
     const { version } = this;
     await this.loader.finished();
     if (version === this.version) await this.goToAddress(resource);

@@ -51,7 +51,7 @@ function otherChangesView({ otherChanges, rows }: ResourceDetail, { action }: Ro
 function valuesView(opened: OpenResource, { values }: ResourceDetail, row: RowView): View {
   if (values === null) return null;
 
-  // A swap only counts the lines of an equal document.
+  // For a swap, the closed row may show only the line count of an equal document, so list its value here.
   const printed = row.attributes.filter(
     ({ symbol, lines, summary }) => symbol !== "=" || !(lines ?? summary),
   );

@@ -64,7 +64,7 @@ function layoutOf(nodes: readonly LabeledNode[], isDown: boolean): Layout {
     const label = graph.edge(edge);
     const { points, text, isDirect, x, y } = label;
     const end = border(graph.node(edge.w), -1);
-    // An edge runs straight along its label.
+    // Replace the bend at the label's center with the label's two ends, so that the edge runs straight there.
     const bends = points
       .slice(1, -1)
       .flatMap((point: Point) =>

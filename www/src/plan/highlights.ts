@@ -68,7 +68,7 @@ function* rangesIn(element: Element, words: readonly string[]): Generator<Static
     text += walker.currentNode.nodeValue;
   }
 
-  // A letter whose lowercase form is longer would shift the offsets.
+  // Replace U+0130 first, because its lowercase form is longer and would shift the offsets.
   const lowercase = text.replaceAll("\u0130", "i").toLowerCase();
   for (const word of words) {
     for (let at = lowercase.indexOf(word); at !== -1; at = lowercase.indexOf(word, at + word.length))

@@ -19,7 +19,7 @@ function cellsOf(lines: readonly string[]): string[][][] | null {
     const cells = line.split("│").slice(1, -1);
     if (cells.length === 0 || cells.length !== (rows[0] ?? cells).length) return null;
 
-    // Without a border between them, a sign starts the next row.
+    // A row starts after a border, or at a line with a sign in its first cell. Other lines continue the row.
     if (isNewRow || cells[0]?.trim()) rows.push(cells.map(() => []));
     for (const [column, cell] of cells.entries()) rows.at(-1)?.[column]?.push(cell.slice(1).trimEnd());
     isNewRow = false;

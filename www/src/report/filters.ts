@@ -15,7 +15,8 @@ export function filtersByResource(
   plan: PlainPlan,
   stacks: readonly OutlinedStack[],
 ): Map<Resource, Filter[]> {
-  // The filter counts what the summary does, and offers the avoidable updates only if that is nothing.
+  // Like the summary, the filter takes the avoidable destructions.
+  // Only without any does it take the other avoidable changes.
   const avoidable = plan.resources.filter(looksAvoidable);
   const destructive = avoidable.filter((resource) => isLost(resource) && !isPast(resource));
   const offered = new Set(destructive.length > 0 ? destructive : avoidable);

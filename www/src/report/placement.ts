@@ -26,7 +26,7 @@ export function placeInPlan(resource: Resource, planned: Resource): RowPlacer {
   const causes = withoutRules.filter(({ forcesReplace }) => forcesReplace);
   const labels = new Set(withoutRules.map(({ label }) => label));
   const forcing = new Set(causes.map(({ label }) => label));
-  // A rule can turn the rows inside a list or string into one row for all of it.
+  // A rule can merge the rows inside a list or string into one, which forces replacement if any of them did.
   const forcingOwners = new Set(causes.map(({ within }) => within));
   const shown = new Set(foldedRows(resource, {}, { limit: Infinity }).shown);
 

@@ -78,7 +78,7 @@ export class ShareController {
     const report = redacted && mode === "types" ? typesOnly(redacted) : redacted;
     const content = mode === "values" ? inputs : report && { report };
     const selected = report && withOthers(report).find(({ id }) => id === this.#resource);
-    // The address comes from the shared report, in which it may be redacted.
+    // Take the address from the shared report, so that the link lacks any part that is redacted there.
     const resource = selected?.qualifiedAddress ?? selected?.address;
     const hasPosition = resource !== undefined || this.#filter !== "changes";
     const view = hasPosition ? { view: { filter: this.#filter, ...(resource && { resource }) } } : {};
@@ -101,7 +101,8 @@ export class ShareController {
       const shared = await fromFragment(fragment);
       if (fragment !== this.#fragment) return;
       const { view, ...inputs } = shared;
-      // In a link that uses the deprecated `olds`, `oldIs` is not enumerable.
+      // Copy `oldIs` by name: in a link that uses the deprecated `olds`, it is not enumerable,
+      // so `inputs` lacks it.
       load("oldIs" in shared ? { ...inputs, oldIs: shared.oldIs } : inputs);
       this.isFromLink = true;
       this.#linkedView = view;

@@ -193,7 +193,7 @@ const INSTANCE = /\[("(?:[^"\\]|\\.)*")\]/gs;
 /** The keywords of a rule such as `immutable, default(…)` or `a.b: immutable`, without their arguments. */
 function wordsIn(rule: string): string[] {
   let text = rule.replace(QUOTED, "");
-  // Parentheses may be nested.
+  // Parentheses may be nested, so remove the innermost ones until none are left.
   for (let before = ""; before !== text; ) [before, text] = [text, text.replace(/\([^()]*\)/g, "")];
   const words = text.slice(text.indexOf(": ") + 1).split(",");
   return words.map((word) => word.trim()).filter((word) => /^[a-z][a-z0-9-]*$/.test(word));
@@ -252,7 +252,7 @@ function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan
     successorRows: null,
     impact: resource.impact,
     atStake: atStake && { ...atStake, snapshot: null },
-    // Snippets and provider calls contain values.
+    // Drop the fixes and provider calls, because they contain values.
     fixes: [],
     conversation: [],
     causedBy: causedBy && {
@@ -300,7 +300,7 @@ function bareConclusion(conclusion: Conclusion, path: (path: string) => string):
   const { tool, expected, normalized, withRules, reasons, fix, inferred, candidates, open, reading } =
     conclusion;
   const bare = (prediction: Prediction) => ({ ...prediction, paths: prediction.paths.map(path) });
-  // The keys inside a string are part of its value.
+  // Drop the edits inside a string, because their keys are part of its value.
   const bareEdit = ({ inner, ...edit }: PairEdit): PairEdit => ({
     ...edit,
     kind: inner && edit.kind === "convert" ? "restore" : edit.kind,
@@ -370,7 +370,7 @@ function bareFinding(finding: Finding, names: Names): Finding {
     old: old ?? null,
     new: now ?? null,
     remote: bareValue(finding.remote) ?? null,
-    // The reason is free text from the user's rules.
+    // Drop the reason, which is free text from the user's rules.
     reason: null,
     settledBy: finding.settledBy && bareSettlement(finding.settledBy),
     message: `\`${path}\`: ${old?.type ?? "missing"} → ${now?.type ?? "missing"} (values omitted).`,

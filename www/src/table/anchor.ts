@@ -41,7 +41,8 @@ export class TableAnchor implements ReactiveController {
     const isNewResult = result?.pair !== this.#renderedPair;
     this.#renderedPair = result?.pair;
 
-    // The progress bar of a slow analysis is above the table too.
+    // A slow analysis shows a progress bar above the table,
+    // so also hold the table in place when that toggles.
     const showsProgress = this.context.host.ownsPage && slowTasks.size > 0;
     const togglesProgress = showsProgress !== this.#showsProgress;
     this.#showsProgress = showsProgress;
@@ -56,7 +57,8 @@ export class TableAnchor implements ReactiveController {
     const shift = () => table.getBoundingClientRect().top - top;
     if (this.context.host.ownsPage) scrollPageBy(shift());
 
-    // Where the page cannot or must not scroll, padding makes up for a shorter verdict.
+    // If the table has still moved up, as where the page cannot or must not scroll,
+    // pad the verdict to undo that.
     if (shift() < -1) verdict.style.minHeight = `${verdict.offsetHeight - shift()}px`;
   }
 

@@ -71,7 +71,7 @@ function groupView([first, ...others]: ProblemGroup, isOfDiff: boolean): View {
 function problemText(problem: Problem, isOfDiff: boolean, shownNotes: readonly string[] = []): View {
   const { document, source, notes } = problem;
   const place = html`${userText(source ?? textFor(INPUT_NAME, document))}${diagnosticPosition(problem)}: `;
-  // A diff holds both sides, although it is in the Old editor.
+  // Omit the place from the note on a line diff: it would say Old, although the diff holds both sides.
   const describesDiff = isOfDiff && problem.code === "excerpt";
   const text = describesDiff ? message(`${capitalize(problem.message)}.`) : [place, message(problem.message)];
   return html`${text}
