@@ -1,8 +1,7 @@
 //! Rules for providers that are resources of the plan, and for resources whose provider changes.
 
-use crate::advice::attributes::is_named;
 use crate::advice::situation::{Advice, Situation};
-use crate::advice::subject::{Subject, properties_at};
+use crate::advice::subject::{Subject, is_named, properties_at};
 use crate::model::ProviderChange;
 use crate::plan::{CausalAttribute, Diagnosis};
 use crate::schema::{Action, Classification, FixedProperty, Grade};

@@ -3,8 +3,9 @@
 use super::grouping::StepGroup;
 use super::heading::TextStep;
 use super::links::{LinkedStep, link};
-use super::properties::{self, PrintedProperty, PropertyValue};
+use super::properties;
 use super::run::TextRun;
+use super::tree::{PrintedProperty, PropertyValue};
 use super::values::{are_printed_alike, members, object_sides, value_sides};
 use crate::model::{OldObject, ProviderChange, ResourceChange, Section};
 use crate::schema::{Action, Event, RemovedProtection, ReplaceOrder, Stated};

@@ -1,7 +1,7 @@
 //! Infers the dependencies that text omits: the provider of a resource, and the source of an unknown value.
 
 use super::grouping::StepGroup;
-use super::properties::{PrintedProperty, PropertyValue};
+use super::tree::{PrintedProperty, PropertyValue};
 use super::values::members;
 use crate::model::{ATTRIBUTES, Dependency, ListedOutputs, ProviderChange, ResourceChange};
 use crate::schema::{Action, LinkKind};

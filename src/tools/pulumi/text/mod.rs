@@ -12,6 +12,7 @@ mod lists;
 mod properties;
 mod run;
 mod summary;
+mod tree;
 mod unknown_settings;
 mod unnamed;
 mod update;

@@ -1,6 +1,7 @@
 //! Parses the body of a `--diff` block into a tree. Brackets define the structure, and indentation recovers from missing ones.
 
 use super::line::MarkedLine;
+use super::tree::{PrintedProperty, PropertyValue};
 use super::unnamed::{self, has_unnamed};
 use crate::model::UNNAMED;
 use crate::tools::common::literal::{go_string, is_redacted};
@@ -16,33 +17,6 @@ const MAX_UNINDENTED: usize = 2;
 
 /// The number of columns by which Pulumi indents each level of a value.
 const INDENT_WIDTH: usize = 4;
-
-pub struct PrintedProperty<'t> {
-    pub marker: &'static str,
-    /// A name, or `[N]` in a list.
-    pub key: &'t str,
-    pub value: PropertyValue<'t>,
-    /// The value after `=>`.
-    pub new_value: Option<PropertyValue<'t>>,
-    pub forces_replacement: bool,
-    pub column: usize,
-}
-
-pub enum PropertyValue<'t> {
-    Json(&'t str),
-    String(String),
-    /// A string that only describes the value: an asset hash, or the visible part of a line diff.
-    Excerpt(String),
-    /// `encoding` is `json`, `yaml` or `json => yaml` for a string that Pulumi decoded.
-    Container {
-        is_list: bool,
-        encoding: Option<&'t str>,
-        children: Vec<PrintedProperty<'t>>,
-    },
-    Undisplayed,
-    /// A list or an object whose children were all cut off.
-    Omitted,
-}
 
 type ValuePair<'t> = (PropertyValue<'t>, Option<PropertyValue<'t>>);
 

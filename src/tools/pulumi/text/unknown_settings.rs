@@ -8,8 +8,9 @@
 //!     [provider=…::eu::9dc80e38]
 //! ```
 
-use super::properties::{self, PrintedProperty, PropertyValue};
+use super::properties;
 use super::run::TextRun;
+use super::tree::{PrintedProperty, PropertyValue};
 use crate::tools::common::text_plan::{TextPlan, UNKNOWN};
 use crate::tools::pulumi::urn::{PROVIDER_TYPE, provider_in};
 use std::collections::BTreeSet;

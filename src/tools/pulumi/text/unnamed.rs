@@ -7,7 +7,7 @@
 //!     ]
 //! ```
 
-use super::properties::{PrintedProperty, PropertyValue};
+use super::tree::{PrintedProperty, PropertyValue};
 use crate::model::UNNAMED;
 use std::collections::BTreeSet;
 

@@ -1,7 +1,7 @@
 //! Rebuilds old and new JSON from printed properties, and records what the text leaves out.
 
 use super::lists::{JsonSides, PrintedList};
-use super::properties::{PrintedProperty, PropertyValue};
+use super::tree::{PrintedProperty, PropertyValue};
 use crate::model::ResourceChange;
 use crate::schema::{Action, Event};
 use crate::tools::common::hidden_members::{add_hidden_members, hidden_value, without_marker};
