@@ -17,8 +17,9 @@ export const isIgnore = isOneOf("ignore", "ignore-local");
 export const isExtraKeys = isOneOf("allow-extra", "ignore-keys");
 export const isRelation = ({ kind, name }: Term) => kind === "relation" && name !== "null-is-missing";
 
+/** The combinations of keywords that generated code cannot evaluate. It lists such a rule as omitted. */
 const OBSTACLES: readonly ((terms: readonly Term[], at: Surroundings) => boolean)[] = [
-  // An equality keyword at the root, which is always an object with the properties as keys.
+  // An equality keyword such as `json` on the whole resource, instead of on one of its properties.
   (terms, { last }) => last === null && terms.some(({ family }) => family === "equality"),
   // `optional` with a keyword that ignores values or extra keys:
   // it stops the inheritance that they depend on.

@@ -98,8 +98,8 @@ impl Renames {
     /// Records a rename for each attribute of a block that the sides spell differently, and recurses. `sides`
     /// has all old and all new occurrences of a block.
     fn block(&mut self, block: &Attribute, steps: &[Step], sides: &[Vec<Cursor>; 2], is_nested: bool) {
-        // Also rename keys that the table does not list, where they must be attributes and not map data: at
-        // the top level for a partial table, and inside blocks for a full one, which omits plain leaves.
+        // Rename a key that the table does not list only where it must be an attribute, not a map's entry. A
+        // partial table omits top-level attributes, and a full one only simple attributes inside blocks.
         let accepts_unlisted_keys = if is_nested { !self.is_table_partial } else { self.is_table_partial };
         let mut attributes: BTreeMap<String, (Option<&Attribute>, [Occurrences; 2])> = BTreeMap::new();
         for side in [OLD, NEW] {

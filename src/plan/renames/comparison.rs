@@ -132,8 +132,9 @@ impl SlotWalk<'_> {
 
         let value = slot.new.get(name);
         let is_unset = value.is_none_or(|value| value.texts.is_empty());
-        // The value may be the provider's, not the configuration's: an old value that the plan lacks may be
-        // an output, and an update plans the outputs of the object that is now in the slot.
+        // Always compare a value that the configuration sets. It may be the provider's instead if the plan
+        // lacks it, or if it is not written and is either empty or part of an update. An update keeps the
+        // computed values of the object that is at the address now.
         let is_provider_value = if slot.is_written(name) {
             after.is_none() && slot.change.tool.plans_state
         } else {

@@ -47,8 +47,9 @@ function foreignSides(
   const knownShare = (some: PairKeys["keys"]) =>
     some.filter(({ path }) => known.has(path)).length / some.length;
 
-  // A small document can share exactly half of its keys by chance, as with `name`. It is then foreign if the
-  // resource is an example, or if less than half of both documents' keys are known.
+  // A side is foreign if less than half of its keys are known. Exactly half can be chance, as with `name` in
+  // a document of two keys. It is then foreign if the known resource is only an example, or if less than half
+  // of the keys of the two sides together are known.
   return SIDES.filter((side) => {
     const share = knownShare(keys.filter((key) => (side === "old" ? key.isInOld : key.isInNew)));
     return share < 0.5 || (share === 0.5 && (exampleSides !== undefined || knownShare(keys) < 0.5));

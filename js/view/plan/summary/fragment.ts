@@ -85,8 +85,8 @@ export function shownDiagnostics(report: PlainPlan, options: ViewOptions = {}): 
   const omitted = new Set(notes.filter((note) => note !== first && note !== nextStep));
   const shown = relevant.filter((each) => !omitted.has(each));
 
-  // If an update lacks values and the note on how to get them was omitted, append it to the one note on the
-  // input, or else show it by itself.
+  // If an update shows no values, keep the note on how to get them. Append it to `first`, the remaining note
+  // on the input, if there is one.
   const formatNote = all.find(isFormatNote);
   if (formatNote === undefined || shown.includes(formatNote) || !hasBareUpdate(report)) return shown;
   if (first === undefined) return [...shown, formatNote];

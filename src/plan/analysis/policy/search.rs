@@ -115,8 +115,9 @@ impl<'p> RequestSearch<'p> {
             return if self.may_list(test, example) { Truth::Maybe } else { Truth::No };
         }
 
-        // In a negated test, an exception that may overlap the example makes the answer `Maybe`. Ignore one
-        // that lies wholly inside the example: the search tries it as a separate example.
+        // In a negated test such as `NotAction`, each pattern is an exception. One that may partly overlap
+        // the example makes the answer `Maybe`. Ignore one that lies wholly inside it, as `s3:GetObject` does
+        // in `s3:*`, because the search tries that as a separate example.
         let cuts = |exception: &Pattern| {
             let may_meet = may_overlap(&exception.tokens, &example.tokens)
                 || exception.may_include_principal(example)
