@@ -490,7 +490,7 @@ fn is_stored_as_hash(context: &SiteContext) -> bool {
     normalize::is_any_hash_of(&old, &new) || normalize::is_any_hash_of(&new, &old)
 }
 
-fn redacts(word: Word) -> bool {
+pub(super) fn redacts(word: Word) -> bool {
     matches!(word, Word::Scope(Scope::Secret | Scope::Hashed))
 }
 

@@ -96,6 +96,13 @@ describe("the quiet form", () => {
     },
   );
 
+  test("is not used for several stacks", () => {
+    const files = { "a.txt": UNMARKED, "b.txt": `${HEADED}\n\nPlan: 2 to add, 0 to change, 1 to destroy.\n` };
+    const stdout = runCliWith(files, ["--stacks", "a.txt", "b.txt"]).stdout.replace(/\s+/g, " ");
+    expect(stdout).toMatch(/note: a, .*may be a replacement/);
+    expect(stdout).not.toContain("may be nested");
+  });
+
   test("leaves the JSON whole", () => {
     expect(report(FORCING).resources[0].fixes[0].cost).toContain("Paths are relative");
     expect(report(UNMARKED).diagnostics[0].notes[0]).toContain("may be a replacement");

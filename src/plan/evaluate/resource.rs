@@ -40,6 +40,7 @@ use crate::report::{DisplayContext, ExplainedDecision, ReviewCache, ReviewedReso
 use crate::rules::{Rules, Term};
 use crate::schema::{Action, Event, Options, Outcome, ReplaceOrder, Resource, Verdict};
 use crate::secret_names::NameKind;
+use crate::secrets::unnamed_secrets;
 use json_diff::diagnostic::{Problem, Span};
 use json_diff::diff::ListMode;
 use json_diff::json::{self, Document, Limits, NodeId, ParseFailure, Source};
@@ -179,7 +180,11 @@ fn plan_metadata(
     let widens_marks = change.terraform.secrets_follow_moves && is_rematched;
     let marked =
         change.secrets.iter().map(|path| if widens_marks { path.with_wildcards() } else { path.clone() });
-    let secrets: Vec<Path> = marked.chain(sensitive).collect();
+    let mut secrets: Vec<Path> = marked.chain(sensitive).collect();
+    let may_have_gaps = change.printed.is_redacted || documents.gaps.is_some();
+    if may_have_gaps {
+        secrets.extend(unnamed_secrets([&documents.old, &documents.new], &change.r#type, type_facts, rules));
+    }
     let reformatted =
         change.printed.valueless_changes.iter().filter(|(_, event)| *event == Event::Reformatted);
 

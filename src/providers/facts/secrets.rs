@@ -25,6 +25,12 @@ impl TypeFacts {
         }
         paths
     }
+
+    /// Whether the resource, or any attribute on a path, has a member of this name that is or holds a secret.
+    pub fn has_secret_along(&self, path: &Path, name: &str) -> bool {
+        let mut parents = std::iter::once(&self.root).chain(self.root.along(path).flatten());
+        parents.any(|parent| parent.child_with_secrets(name).is_some())
+    }
 }
 
 /// Adds the patterns of the nonempty sensitive values in `node`, which is the value of `attribute` at

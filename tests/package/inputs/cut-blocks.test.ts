@@ -51,6 +51,72 @@ describe("a gap hides a parent", () => {
   ])("but not %s", (_, text) => expect(paths(text)).toEqual(["zone"]));
 });
 
+describe("a brace that may be the resource's own names no parent", () => {
+  const HEADING = "  # a_b.c will be updated in-place";
+  const OPENING = '  ~ resource "a_b" "c" {';
+  const BODY = ["      ~ zone = 1 -> 2", "    }"];
+  const indented = (width: number, lines: string[]) =>
+    lines.map((line) => (line === "..." ? line : " ".repeat(width) + line)).join("\n");
+
+  describe.each([0, 2, 4, 8])("indented by %i", (width) => {
+    test.each([
+      ["after a gap at the margin", [HEADING, OPENING, "...", ...BODY]],
+      ["after a gap at its column", [HEADING, OPENING, "    ...", ...BODY]],
+      ["one column too deep", [HEADING, OPENING, "...", "      ~ zone = 1 -> 2", "     }"]],
+      ["without a `resource` line", [HEADING, ...BODY]],
+      ["without a heading", [OPENING, "...", ...BODY]],
+      ["in Pulumi", [...step("update", "...", "~ zone: 1 => 2").split("\n"), "    }"]],
+    ])("%s", (_, lines) => {
+      const text = indented(width, lines);
+      expect(paths(text)).toEqual(["zone"]);
+      expect(paths(text.trimStart())).toEqual(["zone"]);
+    });
+
+    test("unlike a deeper one", () => {
+      const lines = [HEADING, OPENING, "...", "          ~ zone = 1 -> 2", "        }", "    }"];
+      expect(paths(indented(width, lines))).toEqual(["?.zone"]);
+    });
+  });
+});
+
+describe("below an unnamed parent", () => {
+  const EDIT = '"plum-4711-old" -> "plum-4711-new"';
+  const cut = (...lines: string[]) => ["...", ...lines.map((line) => `    ${line}`), "  }"];
+  const typed = (type: string, ...body: string[]) => planText("update", body, type);
+  const output = (text: string, rules: object, ...flags: string[]) => {
+    const files = { "plan.txt": text, "rules.json": JSON.stringify(rules) };
+    return runCliWith(files, ["plan.txt", "--rules", "rules.json", ...flags]).stdout;
+  };
+
+  const parameter = step("update", ...cut(`~ value: ${EDIT.replace("->", "=>")}`));
+  const document = [
+    "~ body = jsonencode(",
+    "    ~ {",
+    ...cut(`~ pin = ${EDIT}`).map((line) => `        ${line}`),
+  ];
+
+  test.each([
+    ["a sensitive attribute", typed("aws_ssm_parameter", ...cut(`~ value = ${EDIT}`)), {}],
+    ["one in Pulumi", parameter.replaceAll("loom:index:Frame", "aws:ssm/parameter:Parameter"), {}],
+    ["a Secret's data", typed("kubernetes_secret", ...cut("~ data = {", `    ~ "url" = ${EDIT}`, "  }")), {}],
+    ["an entry of that data", typed("kubernetes_secret", ...cut(`~ "url" = ${EDIT}`)), {}],
+    ["a value that a sibling describes", update('  type = "SecureString"', ...cut(`~ value = ${EDIT}`)), {}],
+    ["the path of a rule", update(...cut(`~ pin = ${EDIT}`)), { "*": { pin: "secret" } }],
+    ["one in a document", update(...document, "      }", "  )"), { "*": { "body.pin": "secret" } }],
+    ["a copy", typed("aws_ssm_parameter", `~ description = ${EDIT}`, ...cut(`~ value = ${EDIT}`)), {}],
+  ])("%s is redacted", (_, text, rules) => {
+    expect(output(text, rules)).toContain("sensitive");
+    for (const flag of ["--verbose", "--markdown", "--json", "--html"]) {
+      const printed = output(text, rules, flag);
+      expect([printed.length > 0, printed.includes("plum-4711")]).toEqual([true, false]);
+    }
+  });
+
+  test("other values are shown", () => {
+    expect(output(typed("aws_ssm_parameter", ...cut(`~ tier = ${EDIT}`)), {})).toContain(EDIT);
+  });
+});
+
 test.each([
   ["a map", update("+ labels = {", "    ...", "  }")],
   ["a block", update("- disk {", "    ...", "    # (2 unchanged attributes hidden)", "  }")],

@@ -30,10 +30,14 @@ export function isShownAsFragment(report: PlainPlan, { gated }: ViewOptions): bo
   );
 }
 
-/** A report that others read, or that was asked to be verbose, keeps everything. */
+/**
+ * A report that others read, or that was asked to be verbose, keeps everything. So does one of several stacks,
+ * because one note cannot speak for them all.
+ */
 function isQuiet(report: PlainPlan, options: ViewOptions): boolean {
   const { verbose, isReview, isStored } = options;
-  return !verbose && !isReview && !isStored && isShownAsFragment(report, options);
+  const hasSeveralStacks = report.stacks.length > 1;
+  return !verbose && !isReview && !isStored && !hasSeveralStacks && isShownAsFragment(report, options);
 }
 
 export const quietFormOf = (report: PlainPlan, options: ViewOptions): QuietForm | undefined =>

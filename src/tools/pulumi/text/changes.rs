@@ -205,8 +205,7 @@ impl RunConverter<'_> {
         let mut applied = Vec::new();
         let has_preview = group.0.iter().any(|step| !step.is_applied);
         for step in &group.0 {
-            let (properties, damage) =
-                properties::parse(self.plan, &step.body, !step.op.is_empty() || step.urn.is_some());
+            let (properties, damage) = properties::parse(self.plan, &step.body, step.property_column);
             self.first_damage = self.first_damage.or(damage);
             change.printed.is_redacted |= damage.is_some();
             let may_lack_end = self.open_block.is_some_and(|block| std::ptr::eq(block, *step));
@@ -251,7 +250,8 @@ impl RunConverter<'_> {
 
     /// A refresh prints the changes that it finds as outputs.
     fn push_drift(&mut self, step: &TextStep, resource: &ResourceChange) {
-        let (outputs, _) = properties::parse(self.plan, &step.outputs, true);
+        let (outputs, _) =
+            properties::parse(self.plan, &step.outputs, Some(step.property_column.unwrap_or(0)));
         if self.is_refresh(step) && has_changes(&outputs) {
             let mut drift = ResourceChange {
                 section: Section::Drift,
@@ -265,7 +265,7 @@ impl RunConverter<'_> {
     }
 
     fn push_outputs<'t>(&mut self, lines: &[&'t LogLine<'t>]) {
-        let (outputs, _) = properties::parse(self.plan, lines, true);
+        let (outputs, _) = properties::parse(self.plan, lines, Some(0));
         for entries in members(&outputs).filter(|entries| !entries[0].marker.is_empty()) {
             let mut change = ResourceChange::new(
                 &PROFILE,

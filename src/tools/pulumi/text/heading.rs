@@ -34,6 +34,9 @@ const ROW_OPERATIONS: [(&str, &str, &str); 14] = [
 /// Where the type starts in a progress line.
 const ROW_COLUMN: usize = 4;
 
+/// How much deeper than the type in its header a block's properties are.
+const PROPERTY_INDENT: usize = 2;
+
 /// The context of a line that may be a row.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum RowLayout {
@@ -54,6 +57,8 @@ pub struct TextStep<'t> {
     pub urn: Option<&'t str>,
     pub id: Option<&'t str>,
     pub column: usize,
+    /// The column of the block's properties, which is that of its `[urn=…]` line. `None` without a heading.
+    pub property_column: Option<usize>,
     pub is_retained: bool,
     pub is_protected: bool,
     /// Whether the header has an open lock, which says that `protect` is turned off.
@@ -102,6 +107,7 @@ impl<'t> TextStep<'t> {
             op,
             r#type: subject,
             column: line.column,
+            property_column: Some(line.column + PROPERTY_INDENT),
             is_retained: op != label,
             is_protected: locks.contains('🔒'),
             is_unprotected: locks.contains('🔓'),

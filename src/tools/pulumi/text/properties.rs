@@ -20,16 +20,16 @@ const INDENT_WIDTH: usize = 4;
 
 type ValuePair<'t> = (PropertyValue<'t>, Option<PropertyValue<'t>>);
 
-/// Returns the properties and the position of the first damage. Without a heading, paths are relative to the
-/// first line.
+/// Returns the properties and the position of the first damage. `property_column` is where the heading puts the
+/// top level. Without a heading, paths are relative to the first line.
 pub fn parse<'t>(
     plan: &mut TextPlan,
     lines: &[&'t LogLine<'t>],
-    has_heading: bool,
+    property_column: Option<usize>,
 ) -> (Vec<PrintedProperty<'t>>, Option<Span>) {
     let mut parser = PropertyParser {
         lines,
-        has_heading,
+        property_column,
         current: None,
         depth: 0,
         damages: 0,
@@ -76,7 +76,7 @@ fn is_gap(line: MarkedLine) -> bool {
 
 struct PropertyParser<'l, 't> {
     lines: &'l [&'t LogLine<'t>],
-    has_heading: bool,
+    property_column: Option<usize>,
     current: Option<&'t LogLine<'t>>,
     depth: usize,
     /// How often damage was found.
@@ -160,6 +160,13 @@ impl<'t> PropertyParser<'_, 't> {
     ) {
         self.mark_damage();
 
+        // A brace to the left of the properties closes no value. People add one to end the resource.
+        let may_end_resource =
+            self.depth == 0 && closer.content == "}" && Some(closer.column) < self.property_column;
+        if may_end_resource {
+            return;
+        }
+
         let is_inside = |(index, sibling): &(usize, &PrintedProperty)| {
             let is_deeper = if closer.column > MAX_UNINDENTED {
                 sibling.column > closer.column
@@ -170,7 +177,7 @@ impl<'t> PropertyParser<'_, 't> {
         };
         let Some((start, _)) = siblings.iter().enumerate().rev().take_while(is_inside).last() else { return };
 
-        let is_whole_fragment = start == 0 && self.depth == 0 && !self.has_heading;
+        let is_whole_fragment = start == 0 && self.depth == 0 && self.property_column.is_none();
         if !is_whole_fragment {
             let parent = unnamed::parent_of(siblings.split_off(start));
             let forces_replacement = closer.content.ends_with(FORCES_REPLACEMENT);

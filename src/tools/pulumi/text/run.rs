@@ -360,6 +360,7 @@ impl<'t> RunScanner<'t> {
         }
         if let Some(block) = self.run.blocks.last_mut() {
             block.read_metadata(line.content);
+            block.property_column = Some(line.column);
         }
     }
 

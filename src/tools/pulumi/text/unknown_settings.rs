@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 pub fn add_unchecked(plan: &mut TextPlan, run: &mut TextRun) {
     let mut unconfigured: BTreeSet<&str> = BTreeSet::new();
     for provider in run.blocks.iter().filter(|block| block.r#type.starts_with(PROVIDER_TYPE)) {
-        let (settings, _) = properties::parse(plan, &provider.body, true);
+        let (settings, _) = properties::parse(plan, &provider.body, provider.property_column);
         if settings.iter().any(has_unknown) {
             unconfigured.extend(provider.urn);
         }

@@ -82,12 +82,13 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
                 self.margin = indentation(&line.text);
                 self.skip_id(line);
             }
-            Landmark::Header(header) => self.headed_resource(header, span),
+            Landmark::Header(header) => self.headed_resource(header, line),
             Landmark::FlatHeader(header) if self.is_flat_resource(&header) => {
-                self.resource(header, None, span);
+                self.resource(header, None, None, span);
             }
             Landmark::Resource(opening) if opening.action.is_some() || self.has_change_in_block() => {
-                self.resource(ResourceHeader::default(), Some(opening), span);
+                let brace_column = body::brace_column(None, Some(line));
+                self.resource(ResourceHeader::default(), Some(opening), brace_column, span);
             }
             Landmark::Summary(_) | Landmark::Closing
                 if indentation(&line.text) >= self.margin + VALUE_INDENT =>
@@ -144,11 +145,11 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
         if (is_change(text) || is_changed_element(text)) && self.has_fragment_ahead() {
             self.headless_resource(line);
         } else if text.starts_with(['#', '(']) && is_import_note(text) && self.has_body_after_notes() {
-            self.headed_resource(ResourceHeader::default(), line.span());
+            self.headed_resource(ResourceHeader::default(), line);
         } else if text.starts_with("action \"") && text.ends_with('{') {
             report_actions(self.runs, line.span());
             self.consume(1);
-            let length = body::parse(self.lines, BodyKind::Resource).length;
+            let length = body::parse(self.lines, BodyKind::Resource, None).length;
             self.lines = &self.lines[length..];
         } else {
             self.runs.run.is_opentofu |= text.starts_with("OpenTofu ");
@@ -166,7 +167,7 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
     /// Rows behind an unknown log prefix may be any tool's, so they are reported as unread.
     fn headless_resource(&mut self, first: &LogLine) {
         if !flat::has_log_prefix(&first.text) {
-            return self.resource(ResourceHeader::default(), None, first.span());
+            return self.resource(ResourceHeader::default(), None, None, first.span());
         }
 
         self.runs
@@ -236,14 +237,16 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
         }
     }
 
-    fn headed_resource(&mut self, mut header: ResourceHeader<'t>, span: Span) {
+    fn headed_resource(&mut self, mut header: ResourceHeader<'t>, heading: &LogLine) {
+        let span = heading.span();
         while let Some(line) = self.lines.first() {
             let text = undecorated(&line.text);
             let is_note = text.starts_with(['#', '(', '.']) && !text.starts_with("##");
             match Landmark::parse(text) {
                 Some(Landmark::Resource(opening)) => {
                     self.consume(1);
-                    return self.resource(header, Some(opening), span);
+                    let brace_column = body::brace_column(Some(heading), Some(line));
+                    return self.resource(header, Some(opening), brace_column, span);
                 }
                 None if is_fence(&line.text) => {
                     self.lines = &self.lines[wrappers::comment_break(self.lines).unwrap_or(1)..];
@@ -263,12 +266,17 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
             let read = change::from_header(self.runs.plan, &header, Action::Read);
             self.runs.add(read, span);
         } else {
-            self.resource(header, None, span);
+            self.resource(header, None, body::brace_column(Some(heading), None), span);
         }
         self.runs.run.mark_damaged("a resource has no `resource` line", span);
     }
 
-    fn body(&mut self, header: &ResourceHeader, opening: Option<ResourceLine>) -> ResourceBody<'t> {
+    fn body(
+        &mut self,
+        header: &ResourceHeader,
+        opening: Option<ResourceLine>,
+        brace_column: Option<usize>,
+    ) -> ResourceBody<'t> {
         let is_flat = || {
             self.section()
                 .find(|line| line.contains('=') || is_diff_line(line))
@@ -276,10 +284,10 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
         };
         let body = match opening {
             Some(opening) if opening.is_empty => ResourceBody::default(),
-            Some(_) => body::parse(self.lines, BodyKind::Resource),
+            Some(_) => body::parse(self.lines, BodyKind::Resource, brace_column),
             None if is_flat() => flat::parse(self.lines),
-            None if header.address.is_empty() => body::parse(self.lines, BodyKind::Fragment),
-            None => body::parse(self.lines, BodyKind::HeadedFragment),
+            None if header.address.is_empty() => body::parse(self.lines, BodyKind::Fragment, brace_column),
+            None => body::parse(self.lines, BodyKind::HeadedFragment, brace_column),
         };
         self.lines = &self.lines[body.length..];
         body
@@ -287,8 +295,14 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
 
     /// Reads the body of a resource, and adds its change. `header` is the `# … will be created` line, and
     /// `opening` the `+ resource "type" "name" {` line. Either may be missing: the header is then empty.
-    fn resource(&mut self, header: ResourceHeader, opening: Option<ResourceLine>, span: Span) {
-        let mut body = self.body(&header, opening);
+    fn resource(
+        &mut self,
+        header: ResourceHeader,
+        opening: Option<ResourceLine>,
+        brace_column: Option<usize>,
+        span: Span,
+    ) {
+        let mut body = self.body(&header, opening, brace_column);
         self.runs.plan.report_too_deep(body.too_deep);
 
         let symbol = opening.and_then(|opening| opening.action);
@@ -344,7 +358,7 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
         }
         self.runs.run.has_outputs = true;
 
-        let body = body::parse(self.lines, BodyKind::Outputs);
+        let body = body::parse(self.lines, BodyKind::Outputs, None);
         self.lines = &self.lines[body.length..];
         self.runs.plan.report_too_deep(body.too_deep);
         for entry in &body.entries {
