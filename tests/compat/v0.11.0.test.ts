@@ -11,6 +11,7 @@ test("the objects of a line diff keep their names and actions", () => {
 });
 
 testStoredRelease("0.11.0", "0.11.0", [
-  ["objects", "%objects.diff", "hoist"],
+  // Beside other objects, a selector gets a sentence instead of an edit, which could disconnect a Service.
+  ["objects", "%objects.diff", "hoist", [".objects.0.report.conclusion.fix.edits.0"]],
   ["reading", "%reading.diff", "annotations"],
 ]);

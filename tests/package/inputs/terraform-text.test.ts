@@ -151,7 +151,10 @@ Plan: 1 to add, 1 to change, 2 to destroy.`);
 test.each([
   ["one line", '~ zone = "a" -> "b" # forces replacement'],
   ["one quoted line", '> ~ zone = "a" -> "b" # forces replacement'],
-  ["a cut-off value", '-/+ resource "a_b" "c" {\n~ zone = "a" -> "b" # forces replacement\n~ id = "a" -> (kno'],
+  [
+    "a cut-off value",
+    '-/+ resource "a_b" "c" {\n~ zone = "a" -> "b" # forces replacement\n~ id = "a" -> (kno',
+  ],
   ["a bullet for a symbol", '- zone = "a" -> "b" # forces replacement'],
   [
     "no indentation",

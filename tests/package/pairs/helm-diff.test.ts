@@ -42,16 +42,10 @@ describe("an undo", () => {
   test.each([
     ["changes its selector", SELECTOR],
     ["may change its selector", CUT_SERVICE],
+    ["keeps its selector", AFFINITY],
     ["is new", "shop, site, Service (v1) has been added:\n+ spec:\n+   selector:\n+     app: site\n"],
   ])("of pod labels is withheld if a Service %s", (_, service) => {
     expect(undone(RELABELED, service)).toEqual([]);
-  });
-
-  test("of pod labels is given if no other selector changes", () => {
-    expect(undone(RELABELED, AFFINITY)).toEqual([
-      "spec.selector.matchLabels.app",
-      "spec.template.metadata.labels.app",
-    ]);
   });
 
   test("of another key is given beside a changed selector", () => {
