@@ -80,6 +80,7 @@ describe("a resource behind a trigger", () => {
     "a trigger with a copy of its mismatch",
     "a trigger beside a forcing edit",
     "a trigger that depends on a second one",
+    "a trigger of a tainted resource",
   ])("really changes if Terraform still replaces it after the fix: %s", (name) => {
     expect(triggeredIn(name)).toMatchObject([{ reallyChanges: "yes" }]);
   });

@@ -408,6 +408,13 @@ const TRIGGERS = [
     edit: { ...RETYPED, ...edit },
     futile: CONVERTED,
   })),
+  {
+    name: "a trigger of a tainted resource",
+    before: TRIGGERED,
+    edit: RETYPED,
+    meanwhile: [["taint", "terraform_data.b"]],
+    futile: CONVERTED,
+  },
 ];
 
 /** @type {Scenario[]} */
