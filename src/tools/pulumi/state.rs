@@ -60,6 +60,8 @@ pub enum StateMark {
     Protected,
     /// Deleting the resource retains the cloud object.
     Retained,
+    /// It has `deletedWith`, so the engine may skip its own deletion.
+    DeletedWithOther,
     /// Read with `get`, not managed by this stack.
     External,
     /// A component resource, which has no cloud object.
@@ -75,7 +77,7 @@ pub enum StateMark {
 /// Tests a state for a flag.
 type MarkTest = fn(Cursor) -> bool;
 
-const MARKS: [(StateMark, MarkTest); 10] = [
+const MARKS: [(StateMark, MarkTest); 11] = [
     // Events omit `viewOf`, so also recognize a view by `:tf:` in its type, which is where the provider of
     // Terraform modules puts its views.
     (StateMark::View, |state| {
@@ -98,6 +100,7 @@ const MARKS: [(StateMark, MarkTest); 10] = [
     (StateMark::PendingReplacement, |state| state.flag("pendingReplacement")),
     (StateMark::Protected, |state| state.flag("protect")),
     (StateMark::Retained, |state| state.flag("retainOnDelete")),
+    (StateMark::DeletedWithOther, |state| state.text_of("deletedWith").is_some_and(|urn| !urn.is_empty())),
 ];
 
 pub type MemberSpans = BTreeMap<String, Span>;

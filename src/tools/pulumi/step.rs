@@ -395,13 +395,16 @@ fn flagged_order(steps: &[PreviewStep]) -> Option<ReplaceOrder> {
 }
 
 /// Whether the replacement is created for an object that is flagged as deleted, although no step before deletes it. An
-/// earlier update did that then. A retained object gets the same flag, but still exists.
+/// earlier update did that then. A retained object gets the same flag, but still exists. So may one with
+/// `deletedWith`, which is flagged before the other resource's deletion succeeds.
 fn is_already_deleted(steps: &[PreviewStep]) -> bool {
     let first_half = steps.iter().find(|step| matches!(step.role(), StepRole::New | StepRole::Old));
     let Some(creation) = first_half.filter(|step| step.op == "create-replacement") else { return false };
 
-    let old = creation.old.as_ref();
-    old.is_some_and(|old| old.has(StateMark::PendingReplacement)) && old_object(old) == OldObject::Managed
+    let Some(old) = &creation.old else { return false };
+    old.has(StateMark::PendingReplacement)
+        && !old.has(StateMark::DeletedWithOther)
+        && old_object(Some(old)) == OldObject::Managed
 }
 
 /// Infers the replacement order. The `replace` step follows whichever half runs first.

@@ -54,6 +54,7 @@ test.each([
   ["this update deletes it", stepsOf(["delete-replaced", ...RETRY])],
   ["the replacement steps are not shown", stepsOf(["replace"])],
   ["it is retained", stepsOf(RETRY, { flags: { retainOnDelete: true } })],
+  ["it is deleted with another", stepsOf(RETRY, { flags: { deletedWith: urn(TYPE, "orders") } })],
   ["it has no flag", stepsOf(["create-replacement", "replace"], { flags: { pendingReplacement: false } })],
 ])("an object still exists if %s", (_, steps) => {
   expect(eventsOf(steps)).toEqual([null]);
