@@ -33,9 +33,10 @@ test.each([
 });
 
 test.each([
-  ["store_topic.a will be replaced; it looks avoidable", 6, 7],
+  ["store_topic.a will be replaced; it looks avoidable", 6, 6],
+  ["store_topic.a will be replaced", 6, 7],
   ["store_topic.a will be replaced", 7, 6],
-])("a title that names a resource speaks only of that one: %s", (title, first, second) => {
+])("a title that names a resource calls it avoidable only if all are: %s", (title, first, second) => {
   const { risk } = documentOf(
     replacing("store_topic.a", { size: "6" }, { size: first }),
     replacing("store_topic.b", { size: "6" }, { size: second }),

@@ -114,7 +114,11 @@ function destructionText(resources: readonly Resource[], risks: Risks): RichText
   const [first] = resources;
   const store = [...(risks.get("protected") ?? []), ...(risks.get("unknown") ?? [])].find(isLost);
   const named = resources.length === 1 ? first : store;
-  if (named) return rich`${code(displayName(named))} ${fateOf(named)}${avoidableText([named])}`;
+  if (named) {
+    // Beside a real destruction that the title does not mention, "avoidable" would be falsely reassuring.
+    const assessment = resources.every(looksAvoidable) ? avoidableText([named]) : "";
+    return rich`${code(displayName(named))} ${fateOf(named)}${assessment}`;
+  }
 
   const outcomes = resources.map(happensTo);
   const noun = outcomes.every(({ action }) => action === "replace") ? "replacement" : "destructive change";
