@@ -96,6 +96,13 @@ pub fn of_place(context: &SiteContext) -> Cause {
 /// A substring of every provider URN.
 const PROVIDER: &str = "::pulumi:providers:";
 
+/// Whether `__inputs` is a list, as in a Grafana dashboard. Pulumi's providers record an object there.
+fn is_list_of_inputs(context: &SiteContext, path: &Path) -> bool {
+    let is_list = |side: &Document| path.find(side).is_some_and(|node| side.kind(node) == NodeKind::List);
+    path.keys().last() == Some("__inputs")
+        && (is_list(context.documents.old) || is_list(context.documents.new))
+}
+
 /// The path of the internal metadata that contains a difference: one of Pulumi's own keys, or a provider URN.
 pub fn bookkeeping(context: &SiteContext) -> Option<Path> {
     if context.has_key(&is_pulumi_metadata) {
@@ -103,7 +110,8 @@ pub fn bookkeeping(context: &SiteContext) -> Option<Path> {
         let record =
             steps.iter().position(|step| matches!(step, Step::Key(key) if is_pulumi_metadata(key)))?;
         steps.truncate(record + 1);
-        return Some(Path(steps));
+        let path = Path(steps);
+        return if is_list_of_inputs(context, &path) { None } else { Some(path) };
     }
     let is_provider = |document: &Document, node: Option<NodeId>| {
         node.and_then(|node| Scalar::text_at(document, node)).is_some_and(|text| text.contains(PROVIDER))

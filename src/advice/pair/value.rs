@@ -95,6 +95,10 @@ impl EditedValue<'_, '_> {
         self.parts.iter().any(|part| part.forces_as_written)
     }
 
+    pub fn is_only_retyped(&self) -> bool {
+        self.parts.iter().all(|part| part.assessed.cause == Cause::Type)
+    }
+
     pub fn conversions(
         &self,
         differences: &PairDifferences,

@@ -319,9 +319,12 @@ const TAGS = /^tags(?:_all|All)?\b/;
 /** The rows inside a list or document depend on its values, so only its path counts. */
 function rowShape(row: DiffRow): string {
   const outer = (row.within ?? row.path).replace(/\[\d.*/s, "");
+
+  // `"80"` to `80` and `81` to `"81"` need opposite conversions, so they must not share one fix.
+  const oldType = row.cause === "type" ? row.old?.type : "";
   return outer === row.path && row.within === undefined
-    ? [symbolOf(row), outer, labelOf(row), row.evidence !== null].join()
-    : outer;
+    ? [symbolOf(row), outer, labelOf(row), row.evidence !== null, oldType].join()
+    : [outer, oldType].join();
 }
 
 /** Separates changes to different attributes, and the values of a group that has only a few. */
