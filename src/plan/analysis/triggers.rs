@@ -28,7 +28,7 @@ impl ReviewedPlan {
     /// The trigger of a resource, if nothing else changes that resource and all the trigger's changes are
     /// spurious.
     pub fn spurious_trigger(&self, index: ChangeId) -> Option<SpuriousTrigger> {
-        if !self.changes()[index].terraform.has_sole_trigger || self.has_own_change(index) {
+        if !self.changes()[index].terraform.has_sole_trigger {
             return None;
         }
 
@@ -42,13 +42,14 @@ impl ReviewedPlan {
         for instance in instances.iter().copied().filter(|each| is_change(self.happens(*each))) {
             really_changes = really_changes.max(self.verdict_if_restored(instance)?);
         }
-        Some(SpuriousTrigger { root, really_changes })
+
+        (!self.has_own_change(index)).then_some(SpuriousTrigger { root, really_changes })
     }
 
     /// Whether a triggered resource would also change without its trigger.
     fn has_own_change(&self, index: ChangeId) -> bool {
         let change = &self.changes()[index];
-        let Some(documents) = self.documents(index) else { return true };
+        let Some(reviewed) = self.resource(index) else { return true };
         if change.other_reasons != ["trigger"] || !change.replace_paths.is_empty() || change.changes_secrecy {
             return true;
         }
@@ -56,7 +57,8 @@ impl ReviewedPlan {
         // Ignore the differences that any replacement has: recomputed values, and empty values that become
         // null, as in `tags = {} -> null`.
         let is_effect_of_replacement = |difference: &AssessedDifference| {
-            let is_empty = documents.sides().iter().all(|side| side.is_zero(&difference.path) == Truth::Yes);
+            let is_empty =
+                reviewed.documents.sides().iter().all(|side| side.is_zero(&difference.path) == Truth::Yes);
             difference.consequence.is_some() || is_empty
         };
         !self.analysis(index).differences.iter().all(is_effect_of_replacement)

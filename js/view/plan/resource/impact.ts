@@ -51,10 +51,11 @@ export const sharesImpact = (a: Resource, b: Resource): boolean =>
   isAlreadyLost(a) === isAlreadyLost(b);
 
 /** Whether the data that a replacement would delete went with an earlier update. */
-const isAlreadyLost = (resource: Resource): boolean =>
-  resource.atStake?.ending === "deleted" &&
-  resource.atStake.holdsData === "surely" &&
-  hasEvent(resource, "already-deleted");
+function isAlreadyLost(resource: Resource): boolean {
+  const { atStake } = resource;
+  const deletesData = atStake?.ending === "deleted" && atStake.holdsData === "surely";
+  return deletesData && hasEvent(resource, "already-deleted");
+}
 
 export function impactText(resource: Resource): RichText {
   const { atStake, happens } = resource;
