@@ -81,7 +81,6 @@ impl PlanAdvice {
     /// The advice for a resource's own reasons, followed by that of its roots.
     fn explanations(&mut self, subject: &Subject) -> Vec<Advice> {
         let Subject { plan, index, .. } = *subject;
-        let explain = |subject: &Subject| rank(subject, rules::explain(subject));
         let is_settled = |index, advice: &[Advice]| match advice.first() {
             Some(lead) => lead.is_recommended(),
             None => !changes_security(plan, index),
@@ -91,7 +90,10 @@ impl PlanAdvice {
                 && !subject.change.tool.pins_addresses
         };
 
-        let mut advice = explain(subject);
+        // A resource that others use may be their root, so keep its advice for them.
+        let has_users = plan.direct_users(index).next().is_some();
+        let mut advice = if has_users { self.root_advice(plan, index).to_vec() } else { own_advice(subject) };
+
         // If a move explains this resource, inherit no advice from its roots. The simulation of the move has
         // already followed its cascades.
         if is_moved(index) {
@@ -100,7 +102,7 @@ impl PlanAdvice {
 
         let mut is_avoidable = is_settled(index, &advice) && !plan.has_real_root(index);
         for root in roots_to_fix(plan, index) {
-            let inherited = self.roots.entry(root).or_insert_with(|| explain(&Subject::new(plan, root)));
+            let inherited = self.root_advice(plan, root);
             is_avoidable &= is_settled(root, inherited) && !is_moved(root);
             advice.extend(inherited.iter().cloned());
         }
@@ -110,6 +112,14 @@ impl PlanAdvice {
         }
         advice
     }
+
+    fn root_advice(&mut self, plan: &ReviewedPlan, root: ChangeId) -> &[Advice] {
+        self.roots.entry(root).or_insert_with(|| own_advice(&Subject::new(plan, root)))
+    }
+}
+
+fn own_advice(subject: &Subject) -> Vec<Advice> {
+    rank(subject, rules::explain(subject))
 }
 
 /// The changing roots of a resource's cascades. A spurious trigger takes the place of the resource that it

@@ -50,7 +50,8 @@ impl ReviewedPlan {
     fn has_own_change(&self, index: ChangeId) -> bool {
         let change = &self.changes()[index];
         let Some(reviewed) = self.resource(index) else { return true };
-        if change.other_reasons != ["trigger"] || !change.replace_paths.is_empty() || change.changes_secrecy {
+        let has_other_reason = change.other_reasons != ["trigger"] || change.terraform.is_tainted;
+        if has_other_reason || !change.replace_paths.is_empty() || change.changes_secrecy {
             return true;
         }
 

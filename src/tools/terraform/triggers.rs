@@ -35,10 +35,6 @@ pub fn follow(builder: &mut PlanBuilder, top: Cursor) {
     });
     let recorded: Recorded = recorded.gather();
 
-    // Terraform states only the trigger as the reason for a tainted object, which it replaces in any case.
-    let tainted = state.iter().flat_map(state::resources).filter(|resource| resource.flag("tainted"));
-    let tainted: BTreeSet<String> = tainted.filter_map(|resource| resource.text_of("address")).collect();
-
     let changing = builder.changes.iter().filter(|change| {
         change.stated.as_ref().is_some_and(|stated| matches!(stated.action, Action::Update | Action::Replace))
     });
@@ -48,8 +44,8 @@ pub fn follow(builder: &mut PlanBuilder, top: Cursor) {
         let used = change.dependencies.iter().map(|used| used.address.as_str());
         if let Some(trigger) = trigger(&change.name, &used.collect::<Vec<_>>(), &recorded, &changing) {
             let mut dependencies = recorded.get(&change.name).into_iter().flatten();
-            let has_other_trigger = dependencies.any(|name| *name != trigger && changing.contains(name));
-            change.terraform.has_sole_trigger = !has_other_trigger && !tainted.contains(&change.address);
+            change.terraform.has_sole_trigger =
+                dependencies.all(|name| *name == trigger || !changing.contains(name));
             change.dependencies.push(Dependency::new(trigger, LinkKind::Trigger));
         }
     }
