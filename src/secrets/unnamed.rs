@@ -38,7 +38,8 @@ pub fn unnamed_secrets(
         let has_secret_rule = rules.hide_at(root.level()) || rules.have_below(root.level(), redacts);
         let hides_all = has_secret_rule || is_value_of_secret(r#type, "data");
 
-        let search = Search { document, r#type, facts, hides_all, described: described_names(document) };
+        let search =
+            SecretSearch { document, r#type, facts, hides_all, described: described_names(document) };
         search.collect(document.root(), &Path::default(), &mut paths);
     }
     paths
@@ -55,7 +56,7 @@ fn described_names(document: &Document) -> BTreeSet<String> {
     names
 }
 
-struct Search<'s> {
+struct SecretSearch<'s> {
     document: &'s Document,
     r#type: &'s str,
     facts: Option<&'s TypeFacts>,
@@ -64,7 +65,7 @@ struct Search<'s> {
     described: BTreeSet<String>,
 }
 
-impl Search<'_> {
+impl SecretSearch<'_> {
     /// Adds the patterns of the secrets in `node`, which is the value at `path`.
     fn collect(&self, node: NodeId, path: &Path, paths: &mut BTreeSet<Path>) {
         let document = self.document;
@@ -114,7 +115,7 @@ impl Search<'_> {
         };
 
         let mut paths = BTreeSet::new();
-        let search = Search { document: &inner, described: described_names(&inner), ..*self };
+        let search = SecretSearch { document: &inner, described: described_names(&inner), ..*self };
         search.collect(inner.root(), &Path::default(), &mut paths);
         !paths.is_empty()
     }
