@@ -279,6 +279,11 @@ export const SITUATIONS = [
     before: sharedModule('"80"'),
     after: sharedModule(80),
     target: "module.app.terraform_data.server",
+    manual: {
+      advice: /as a string.* where the type changed: undo that edit, or add `tostring\(\)` there/,
+      from: "v = 80",
+      to: "v = tostring(80)",
+    },
   },
   {
     name: "a template in a local value",
