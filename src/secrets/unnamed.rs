@@ -39,7 +39,7 @@ pub fn unnamed_secrets(
         let hides_all = has_secret_rule || is_value_of_secret(r#type, "data");
 
         let search =
-            SecretSearch { document, r#type, facts, hides_all, described: described_names(document) };
+            UnnamedSecretSearch { document, r#type, facts, hides_all, described: described_names(document) };
         search.collect(document.root(), &Path::default(), &mut paths);
     }
     paths
@@ -56,7 +56,7 @@ fn described_names(document: &Document) -> BTreeSet<String> {
     names
 }
 
-struct SecretSearch<'s> {
+struct UnnamedSecretSearch<'s> {
     document: &'s Document,
     r#type: &'s str,
     facts: Option<&'s TypeFacts>,
@@ -65,7 +65,7 @@ struct SecretSearch<'s> {
     described: BTreeSet<String>,
 }
 
-impl SecretSearch<'_> {
+impl UnnamedSecretSearch<'_> {
     /// Adds the patterns of the secrets in `node`, which is the value at `path`.
     fn collect(&self, node: NodeId, path: &Path, paths: &mut BTreeSet<Path>) {
         let document = self.document;
@@ -115,7 +115,7 @@ impl SecretSearch<'_> {
         };
 
         let mut paths = BTreeSet::new();
-        let search = SecretSearch { document: &inner, described: described_names(&inner), ..*self };
+        let search = UnnamedSecretSearch { document: &inner, described: described_names(&inner), ..*self };
         search.collect(inner.root(), &Path::default(), &mut paths);
         !paths.is_empty()
     }
