@@ -33,6 +33,17 @@ export const QUOTED_KEY = /* @__PURE__ */ new RegExp(`^${STRING}$`, "s");
 export const isElementSegment = (segment: string): boolean =>
   segment.startsWith("[") && !QUOTED_KEY.test(segment.slice(1, -1));
 
+/** The keys of a path, whether quoted or not. `a["b"][0].c` and `a.b[name="x"].c` both have `a`, `b` and `c`. */
+export const keysOf = (path: string): string[] =>
+  segmentsOf(path)
+    .filter((segment) => !isElementSegment(segment))
+    .map((segment) => segment.replace(/^\.?\["(.*)"\]$|^\./s, "$1"));
+
+const LEADING_PATH = /* @__PURE__ */ new RegExp(String.raw`^(?:[^\s[]|\[(?:${STRING}|[^"\]])*\])*`, "s");
+
+/** The path that some code starts with: `tags["a b"]` in `tags["a b"] = "c"`. */
+export const leadingPath = (code: string): string => LEADING_PATH.exec(code)?.[0] ?? "";
+
 export const endsInElement = (path: string): boolean => isElementSegment(segmentsOf(path).at(-1) ?? "");
 
 /** Whether a path's last key is one of some names that need no quotes. */

@@ -14,9 +14,10 @@ import { sentenceOf, sentenceRow, withSentences, withStatementChanges } from "..
 import { dependsOnLine, isDependsOn } from "../template/bookkeeping.js";
 import { conditionValues, mayBeTurnedOff } from "../template/conditions.js";
 import type { AttributeView, ChangeView, FoldedCount, ViewOptions } from "../types.js";
+import { isNamedByFix } from "./advised-rows.js";
 import { attributeView, needsFinding, securityAt, valueRow, withOneCondition } from "./attribute.js";
 import { isDocument } from "./display.js";
-import { type FoldedRows, type Folding, foldRows, isUnknown, propertyOf } from "./fold.js";
+import { type FoldedRows, type Folding, foldRows, isUnknown } from "./fold.js";
 import { foldedCounts } from "./folded.js";
 import { blockOf } from "./grants.js";
 import { displayPath } from "./json-format.js";
@@ -45,15 +46,6 @@ export function foldedRows(
     listsChangedSecrets: options.tool?.appliesPlan === true,
     ...folding,
   });
-}
-
-/** Whether a row's property is named by a fix that even a review prints. */
-function isNamedByFix(row: DiffRow, { fixes }: Resource): boolean {
-  const printed = fixes.filter(
-    ({ primary, when, notable }) => primary && (when === "recommended" || notable),
-  );
-  const spans = printed.flatMap(({ text }) => text.match(/`[^`]*`/g) ?? []);
-  return spans.some((span) => /\w+/.exec(span)?.[0] === propertyOf(row));
 }
 
 export function attributesOf(
