@@ -1,4 +1,5 @@
 import { build, type Plugin } from "vite";
+import { withShortKeywords } from "./keywords.js";
 import { compiled, path } from "./paths.js";
 import { withoutSinks } from "./sinks.js";
 import { CHECKS } from "./targets.js";
@@ -22,7 +23,7 @@ export function withWorker(): Plugin[] {
     load: async (id) =>
       id === `\0${WORKER}` ? `export default ${JSON.stringify(await workerText())};` : null,
   };
-  return [CORE, worker];
+  return [CORE, withShortKeywords(), worker];
 }
 
 /** Builds a classic script, because module workers cannot load from a blob on `file:` or in a sandbox. */
@@ -32,7 +33,7 @@ async function workerText(): Promise<string> {
     root: path("."),
     publicDir: false,
     logLevel: "warn",
-    plugins: [CORE, withoutSinks()],
+    plugins: [CORE, withShortKeywords(), withoutSinks()],
     build: {
       target: "es2022",
       write: false,

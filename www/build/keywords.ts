@@ -1,0 +1,19 @@
+import { pathToFileURL } from "node:url";
+import { normalizePath, type Plugin } from "vite";
+import { KEYWORD_FIELDS } from "../src/rules/keyword-fields.js";
+import { compiled } from "./paths.js";
+
+const CATALOGUE_FILE = compiled("generated/catalogue.js");
+
+/** Omits the examples and sources of the rule keywords, which only the manual shows. */
+export function withShortKeywords(): Plugin {
+  return {
+    name: "with-short-keywords",
+    async load(id) {
+      if (normalizePath(id) !== normalizePath(CATALOGUE_FILE)) return null;
+
+      const { CATALOGUE } = await import(pathToFileURL(CATALOGUE_FILE).href);
+      return `export const CATALOGUE = ${JSON.stringify(CATALOGUE, KEYWORD_FIELDS)};`;
+    },
+  };
+}
