@@ -78,8 +78,16 @@ export function usedBy(language: Language, code: string, definitions: readonly s
 const namesOf = (source: string) =>
   /^(?:def |function |type |const \[?)?(\w+(?:, \w+)*)/m.exec(source)?.[1]?.split(", ") ?? [];
 
+const STRING_OR_COMMENT = /\/\*\*.*?\*\/|""".*?"""|"(?:[^"\\\n]|\\.)*"|(?:^| )(?:#|\/\/) .*$/gm;
+
 /** Returns the identifiers in source code, excluding comments, strings, labels and member names. */
 export function namesIn({ label }: Language, source: string): Set<string> {
-  const code = source.replace(/\/\*\*.*?\*\/|""".*?"""|"(?:[^"\\\n]|\\.)*"|(?:^| )(?:#|\/\/) .*$/gm, "");
+  const code = source.replace(STRING_OR_COMMENT, "");
   return new Set(code.match(new RegExp(String.raw`(?<![^.]\.)\b\w+\b(?!\??${label})`, "g")));
+}
+
+/** Prefixes some identifiers in source code. Comments and strings stay as they are. */
+export function withPrefix(prefix: string, names: readonly string[], source: string): string {
+  const token = new RegExp(String.raw`${STRING_OR_COMMENT.source}|\w+`, "gm");
+  return source.replace(token, (text) => (names.includes(text) ? prefix + text : text));
 }

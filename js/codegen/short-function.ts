@@ -8,7 +8,7 @@
 import { optionsOf, topLevelKeysOf } from "../bridge/source.js";
 import type { RuleSet } from "../model/options.js";
 import type { Comparison } from "../model/report.js";
-import { type Language, usedBy } from "./language.js";
+import { type Language, usedBy, withPrefix } from "./language.js";
 import { materialOf } from "./material.js";
 import { stepsOf } from "./pattern.js";
 import { planFor } from "./plan.js";
@@ -63,18 +63,24 @@ export function normalizeState<State extends object>(olds: State, news: object):
   return Object.fromEntries(state) as State;
 }`;
 
+/**
+ * The function is pasted into the provider's file, where a helper would silently replace an imported module
+ * of its name. `reservedNames` lists such helpers, which get a prefix.
+ */
 const TARGETS = {
   python: {
     language: PYTHON,
     template: IN_PYTHON,
     call: "olds = normalize_state(olds, news)",
     condition: 'olds["tier"] == "Basic"',
+    reservedNames: ["email", "string", "uuid"],
   },
   typescript: {
     language: TYPESCRIPT,
     template: IN_TYPESCRIPT,
     call: "olds = normalizeState(olds, news);",
     condition: 'olds.tier === "Basic"',
+    reservedNames: [],
   },
 };
 
@@ -84,7 +90,7 @@ export function shortFunctionIn(
   rules: RuleSet | string,
   comparison: Comparison,
 ): ShortFunction | null {
-  const { language, template, call, condition } = TARGETS[target];
+  const { language, template, call, condition, reservedNames } = TARGETS[target];
   const table = converterTable(language, rules, comparison);
   if (table === null) return null;
 
@@ -99,7 +105,8 @@ export function shortFunctionIn(
   );
 
   const imports = importLines(language, [main, ...helpers]).join("\n");
-  return { source: joinSections(language, [imports, main, ...helperSections(helpers)]), call, condition };
+  const source = joinSections(language, [imports, main, ...helperSections(helpers)]);
+  return { source: withPrefix("as_", reservedNames, source), call, condition };
 }
 
 /** The normalizers of the top-level keys, if converting the state's values is all that the rules ask for. */

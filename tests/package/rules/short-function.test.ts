@@ -107,6 +107,16 @@ describe.each(["python", "typescript"] as const)("in %s", (language) => {
   });
 });
 
+test.skipIf(!hasPython)("in Python, no helper replaces a module that the provider imports", () => {
+  const id = "04da6b54-80e4-46f7-96ec-b56ff0331ba0";
+  const olds = { uuid: id.toUpperCase(), string: 1, email: "a@EXAMPLE.com" };
+  const news = { uuid: id, string: "1", email: "a@example.com" };
+  const pasted = sourceFor("python", olds, news, { uuid: "uuid", string: "string", email: "email" });
+  const source = `import email, string, uuid\n${pasted}\nemail.message_from_string, string.digits, uuid.uuid4`;
+
+  expect(pipeThroughPython(PYTHON, [{ source, olds, news }])).toEqual([news]);
+});
+
 describe("it is offered", () => {
   const isOffered = (old: Props, now: Props, rules: object) =>
     sourceFor("python", old, now, rules) !== undefined;
