@@ -33,11 +33,9 @@ export const QUOTED_KEY = /* @__PURE__ */ new RegExp(`^${STRING}$`, "s");
 export const isElementSegment = (segment: string): boolean =>
   segment.startsWith("[") && !QUOTED_KEY.test(segment.slice(1, -1));
 
-/** The keys of a path, whether quoted or not. `a["b"][0].c` and `a.b[name="x"].c` both have `a`, `b` and `c`. */
-export const keysOf = (path: string): string[] =>
-  segmentsOf(path)
-    .filter((segment) => !isElementSegment(segment))
-    .map((segment) => segment.replace(/^\.?\["(.*)"\]$|^\./s, "$1"));
+/** Removes the dots and quotes of keys: `a["b"][0]` and `a.b[0]` both give `a`, `b` and `[0]`. */
+export const plainSegmentsOf = (path: string): string[] =>
+  segmentsOf(path).map((segment) => segment.replace(/^\./, "").replace(/^\["(.*)"\]$/s, "$1"));
 
 const LEADING_PATH = /* @__PURE__ */ new RegExp(String.raw`^(?:[^\s[]|\[(?:${STRING}|[^"\]])*\])*`, "s");
 

@@ -2,10 +2,10 @@
 
 import type { DiffRow } from "../../generated/types.js";
 import type { Resource } from "../../model/report.js";
-import { keysOf, leadingPath } from "../../text/path-syntax.js";
+import { leadingPath, plainSegmentsOf } from "../../text/path-syntax.js";
 import { fromMarkup } from "../rich-text.js";
 
-/** Whether a fix that even a review prints names the row, a part of it or a value that contains it. */
+/** Whether a recommended or notable fix names the row, a part of it or a value that contains it. */
 export function isNamedByFix(row: DiffRow, { fixes }: Resource): boolean {
   const printed = fixes.filter(
     ({ primary, when, notable }) => primary && (when === "recommended" || notable),
@@ -14,11 +14,13 @@ export function isNamedByFix(row: DiffRow, { fixes }: Resource): boolean {
     .flatMap(({ text }) => fromMarkup(text))
     .flatMap((part) => (typeof part === "string" ? [] : leadingPath(part.code)));
 
-  return namedPaths.some((path) => overlap(keysOf(path), keysOf(row.path)));
+  // A fix can select a list element by its index, as `path` does, or by its members, as `label` does.
+  return namedPaths.some((path) => overlap(path, row.path) || overlap(path, row.label));
 }
 
-/** Whether one list of keys starts with the other. */
-function overlap(first: readonly string[], second: readonly string[]): boolean {
-  const length = Math.min(first.length, second.length);
-  return length > 0 && first.slice(0, length).every((key, index) => key === second[index]);
+/** Whether one path starts with the other. */
+function overlap(first: string, second: string): boolean {
+  const [left, right] = [plainSegmentsOf(first), plainSegmentsOf(second)];
+  const shared = left.slice(0, right.length);
+  return shared.length > 0 && shared.every((segment, index) => segment === right[index]);
 }

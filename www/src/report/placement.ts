@@ -1,5 +1,6 @@
 // The fields of a table row that depend on whether it belongs to a plan or to two documents.
 
+import type { DiffRow } from "whyreplace";
 import {
   assumedMutable,
   conclusionOf,
@@ -11,6 +12,7 @@ import { isSettledByTrial } from "#package/model/effects.js";
 import { isOmitted } from "#package/model/labels.js";
 import type { Resource } from "#package/model/report.js";
 import { rowsOf } from "#package/model/rows.js";
+import { isNamedByFix } from "#package/view/values/advised-rows.js";
 import { hasDiagnosis } from "#package/view/values/attribute.js";
 import { foldedRows } from "#package/view/values/attributes.js";
 import { displayPath } from "#package/view/values/json-format.js";
@@ -28,7 +30,8 @@ export function placeInPlan(resource: Resource, planned: Resource): RowPlacer {
   const forcing = new Set(causes.map(({ label }) => label));
   // A rule can merge the rows inside a list or string into one, which forces replacement if any of them did.
   const forcingOwners = new Set(causes.map(({ within }) => within));
-  const shown = new Set(foldedRows(resource, {}, { limit: Infinity }).shown);
+  const isAdvised = (row: DiffRow) => isNamedByFix(row, resource);
+  const shown = new Set(foldedRows(resource, {}, { limit: Infinity, isAdvised }).shown);
 
   return ({ row }) => ({
     forcesReplace: labels.has(row.label)
