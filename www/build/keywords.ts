@@ -5,7 +5,7 @@ import { compiled } from "./paths.js";
 
 const CATALOGUE_FILE = compiled("generated/catalogue.js");
 
-/** Omits the examples and sources of the rule keywords, which only the manual shows. */
+/** When a bundle imports the keyword catalog, keeps only `KEYWORD_FIELDS`, to make the page smaller. */
 export function withShortKeywords(): Plugin {
   return {
     name: "with-short-keywords",

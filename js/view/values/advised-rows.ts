@@ -14,7 +14,7 @@ export function isNamedByFix(row: DiffRow, { fixes }: Resource): boolean {
     .flatMap(({ text }) => fromMarkup(text))
     .flatMap((part) => (typeof part === "string" ? [] : leadingPath(part.code)));
 
-  // A fix can select a list element by its index, as `path` does, or by its members, as `label` does.
+  // A fix selects a list element by index or by members, so compare both the row's path and its label.
   return namedPaths.some((path) => overlap(path, row.path) || overlap(path, row.label));
 }
 
