@@ -1,4 +1,4 @@
-// Generated from src/rules/catalogue.rs by `npm run update`. Do not edit.
+// Generated from crates/resource-diff/src/rules/catalogue.rs by `npm run update`. Do not edit.
 
 import type { WordDescription } from "./types.js";
 

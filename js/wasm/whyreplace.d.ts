@@ -245,7 +245,7 @@ export function linearMemory(): WebAssembly.Memory;
 export function mayHoldSecret(input: string): boolean;
 
 /**
- * See [`rules::merged`]. Returns `{Ok: text}` or `{Err: index}`.
+ * See [`rule_edits::merged`]. Returns `{Ok: text}` or `{Err: index}`.
  */
 export function mergeRules(rules: number, others: Uint32Array | number[], types?: string[] | null): any;
 
@@ -278,7 +278,7 @@ export function start(): void;
 export function toJson(text: number): any;
 
 /**
- * See [`rules::with_words`].
+ * See [`rule_edits::with_words`].
  */
 export function withWords(rules: number, rule: number, families: string[]): string | undefined;
 

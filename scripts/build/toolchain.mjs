@@ -44,7 +44,7 @@ export function cargoBuildWasm(profile = "release") {
   const remap = JSON.stringify(remapFlags(toolchain));
   const config = `target.${TARGET}.rustflags=${remap}`;
   // As a Rust library, too, it would keep each function for others: none that has one caller would become a part of it.
-  const kind = ["--lib", "--crate-type", "cdylib"];
+  const kind = ["--package", "whyreplace", "--lib", "--crate-type", "cdylib"];
   const args = ["rustc", "--locked", "--profile", profile, ...kind, "--config", config, ...toolchain.args];
   run(toolchain.cargo, args, { env: toolchain.env });
   return join(toolchain.targetDir, TARGET, profile, "whyreplace.wasm");
@@ -92,6 +92,7 @@ export function machinePaths() {
   return [
     join(cargoHome, "registry"),
     join(rustupHome, "toolchains"),
+    join(root, "crates"),
     join(root, "src"),
     join(root, "target"),
   ];

@@ -1,13 +1,13 @@
 //! Finds the changes that force nothing, but that an undo of a replacement must include to stay valid.
 
-use crate::diff::decide::Documents;
 use crate::model::{ATTRIBUTES, ResourceChange, Truth};
 use crate::plan::{CausalAttribute, is_derived, is_named_by_step};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Classification, ReallyChanges};
-use crate::syntax::cursor::Cursor;
+use crate::verdict::Documents;
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
+use resource_diff::syntax::cursor::Cursor;
 
 pub const MAX_OTHER_CHANGES: usize = 20;
 

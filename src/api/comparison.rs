@@ -2,11 +2,11 @@
 
 use crate::advice::PlanAdvice;
 use crate::conclusion::ComparedPair;
-use crate::diff::decide::Documents;
 use crate::explain::SecretTexts;
 use crate::plan::PlanSet;
 use crate::report::{Redact, Redacted, Redaction, ReviewedResource};
 use crate::schema::{Diagnostic, Report};
+use crate::verdict::Documents;
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;

@@ -4,22 +4,22 @@ use super::comparison::{Comparison, ReviewedContent};
 use crate::api::rule_sets::check_rules;
 use crate::conclusion::{ComparedPair, with_objects};
 use crate::diagnostics;
-use crate::diff::decide::{Documents, limits};
 use crate::explain::SecretTexts;
 use crate::input::dispatch::{self, ReadOptions};
 use crate::input::excerpt::{self, ExcerptPair};
 use crate::input::objects::{StreamPart, stream_objects};
 use crate::input::yaml_types::{with_manifest_types, with_tool_types};
 use crate::model::Plan;
+use crate::parsing;
 use crate::plan::{CacheBudget, PlanSet, ReviewedPlan, summary};
 use crate::providers::facts::with_inferred_types;
 use crate::report::ExtraInputs;
 use crate::schema::{DetectedFormat, Diagnostic, Format, Input, Options, Report, Resource};
-use crate::syntax;
 use crate::tools::cloudformation::templates::stack;
 use crate::tools::cloudformation::values::context::TemplateContext;
 use crate::tools::kubernetes::helm;
 use crate::tools::terraform::hcl;
+use crate::verdict::{Documents, limits};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Document, Limits, LineIndex, ParseFailure, Source};
 use json_diff::pulumi_value;
@@ -38,7 +38,7 @@ fn read_both(
     let is_live = (0..2).all(|side| are_objects[side] || texts[side] == b"null");
     let read = if is_live { pulumi_value::read_both_live } else { pulumi_value::read_both };
     read(texts, limits).map(|read| {
-        let read = read.or_else(|failure| syntax::recover(failure, limits));
+        let read = read.or_else(|failure| parsing::recover(failure, limits));
         read.map_err(hcl::explain_failure).map_err(helm::explain_failure)
     })
 }
@@ -55,7 +55,7 @@ fn whole_documents(
         return Err(problem);
     }
 
-    let identical = identical && !syntax::has_omissions(&old);
+    let identical = identical && !parsing::has_omissions(&old);
     let [old, new] = with_tool_types([old, new], limits).map(Rc::new);
     Ok(Documents { identical, are_objects, ..Documents::new(old, new) })
 }
@@ -267,7 +267,7 @@ impl Comparison {
 
     fn of_pair(documents: Documents, extra: ExtraInputs, options: Options) -> Comparison {
         let is_live = options.remote_is_object && documents.are_objects == [true; 2];
-        let read = if is_live { pulumi_value::read_live } else { syntax::read };
+        let read = if is_live { pulumi_value::read_live } else { parsing::read };
         let remote = match extra.remote.map(|remote| read(remote, limits(options.limits))) {
             Some(Err(refused)) => {
                 return Comparison::refused(&[(Some(refused), Input::Remote)], extra.rules, Some(documents));

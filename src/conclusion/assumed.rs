@@ -6,8 +6,8 @@
 use super::difference::PairDifference;
 use super::differences::PairDifferences;
 use crate::input::excerpt::Excerpt;
-use crate::rules::Cost;
 use crate::schema::{Conclusion, KeyReason, KeyReasonKind, PredictedVerdict};
+use resource_diff::rules::Cost;
 
 pub fn assumed_mutable(differences: &PairDifferences, conclusion: &Conclusion) -> Vec<KeyReason> {
     if !has_only_mutable_rules(differences) || !predicts_update(conclusion) {

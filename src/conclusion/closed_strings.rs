@@ -10,17 +10,17 @@
 //! such paths from rows, and expect them to work. So the conclusion is undecided, and so is a gate.
 
 use super::difference::{ClosedString, PairDifference};
-use crate::diff::decide::{SiteContext, SiteDecision};
-use crate::normalize::{NormalValue, StringSyntax, document_in};
 use crate::report::ReviewedResource;
-use crate::rules::{Cost, Rule, Rules, Term};
 use crate::schema::{Action, Embedded};
-use crate::syntax::cursor::Cursor;
-use crate::syntax::embedded::read_container;
 use json_diff::diff::Side;
 use json_diff::json::Document;
 use json_diff::path::{Path, Step};
 use json_diff::path_set::{PatternSet, ReachedStep, has_member};
+use resource_diff::decide::{SiteContext, SiteDecision};
+use resource_diff::normalize::{NormalValue, StringSyntax, document_in};
+use resource_diff::rules::{Cost, Rule, Rules, Term};
+use resource_diff::syntax::cursor::Cursor;
+use resource_diff::syntax::embedded::read_container;
 
 /// Makes each difference undecided that is or holds such a string.
 pub fn mark_closed_strings(differences: &mut [PairDifference], reviewed: &ReviewedResource) {
@@ -43,7 +43,8 @@ fn closed_strings(reviewed: &ReviewedResource) -> Vec<ClosedString> {
 
     let mut found = Vec::new();
     for decision in drift.into_iter().chain([reviewed.decision()]).filter(|each| each.has_cost_rules()) {
-        found.extend(decision.contexts(is_update).filter_map(|(_, context)| closed_string_in(&context)));
+        found
+            .extend(decision.sites.contexts(is_update).filter_map(|(_, context)| closed_string_in(&context)));
     }
     found
 }

@@ -1,14 +1,14 @@
 //! One difference of two documents, with what the rules and provider facts say about it.
 
 use super::one_sided::OneSidedKey;
-use crate::diff::decide::SiteContext;
-use crate::normalize::StringSyntax;
 use crate::providers::facts::converted_type;
 use crate::report::AssessedDifference;
 use crate::schema::{Cause, ChangeKind, Grade, KeyReasonKind, ValueType};
-use crate::syntax::cursor::Cursor;
 use json_diff::diff::{DiffSite, PathId, PathPart};
 use json_diff::path::Path;
+use resource_diff::decide::SiteContext;
+use resource_diff::normalize::StringSyntax;
+use resource_diff::syntax::cursor::Cursor;
 
 /// A finding, or a group of findings. The parent module lists the passes that write its flags.
 #[derive(Clone)]

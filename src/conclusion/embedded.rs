@@ -2,11 +2,11 @@
 
 use super::difference::PairDifference;
 use super::differences::PairDifferences;
-use crate::diff::decide::SiteContext;
-use crate::rules::{EqualityWord, Term, Word};
 use crate::schema::{Classification, KeyReason, KeyReasonKind, ReasonDetail};
 use json_diff::json::{NodeKind, quoted};
 use json_diff::pulumi_value;
+use resource_diff::decide::SiteContext;
+use resource_diff::rules::{EqualityWord, Term, Word};
 
 pub fn embedded_mismatches(differences: &PairDifferences, difference: &PairDifference) -> Vec<KeyReason> {
     let Some(context) = difference.context else { return Vec::new() };

@@ -17,7 +17,6 @@
 
 use super::verdict::predictions;
 use super::{PairDifferences, differences_of};
-use crate::diff::decide::SiteDecision;
 use crate::providers::facts::{TypeFacts, UnsettledKeys, fitting_types};
 use crate::report::{ReviewedPair, ReviewedResource};
 use crate::schema::{Action, ChangeKind, Classification, Conclusion, Coverage, Finding};
@@ -25,6 +24,7 @@ use indexmap::IndexMap;
 use json_diff::diagnostic::Code;
 use json_diff::path::Path;
 use json_diff::sort::Gather;
+use resource_diff::decide::SiteDecision;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -155,7 +155,7 @@ fn with_open_keys(pair: &ReviewedPair, name: &str) -> ReviewedPair {
     }
 
     let reviewed = typed.resource();
-    let changes = reviewed.decision().contexts(SiteDecision::has_effect);
+    let changes = reviewed.decision().sites.contexts(SiteDecision::has_effect);
     let changed: BTreeSet<Path> = changes.map(|(_, context)| context.path().with_any_element()).gather();
     let patterns = paths.iter().map(Path::with_any_element);
     let harmless = patterns.filter(|pattern| !changed.contains(pattern)).collect();
@@ -169,7 +169,8 @@ fn only_in_old(pair: &ReviewedPair) -> Vec<Path> {
     let differences = differences_of(&reviewed, pair.outcome(), Some(pair));
     let open = differences.all.iter().flat_map(|each| &each.open_keys).map(|key| key.path.clone());
 
-    let unmanaged = reviewed.decision().contexts(|site| site.classification == Classification::Unmanaged);
+    let unmanaged =
+        reviewed.decision().sites.contexts(|site| site.classification == Classification::Unmanaged);
     open.chain(unmanaged.map(|(_, context)| context.path())).collect()
 }
 

@@ -4,9 +4,9 @@ use super::differences::PairDifferences;
 use crate::input::objects::StreamPart;
 use crate::providers::facts::kubernetes::{added_namespace, kind_of, stored_data};
 use crate::schema::{Action, ChangeKind, KeyReason, KeyReasonKind, Prediction, ReasonDetail};
-use crate::syntax::cursor::Cursor;
 use crate::tools::kubernetes::helm::{is_hook, is_kept, is_recreated_hook};
 use json_diff::path::{Path, Step};
+use resource_diff::syntax::cursor::Cursor;
 
 pub fn manifest_reasons(differences: &PairDifferences, expected: &Prediction) -> Vec<KeyReason> {
     if !differences.facts.is_some_and(|applied| applied.facts.is_manifest) {

@@ -2,15 +2,15 @@
 
 use super::inferred::{ComparedPair, NamedComparison};
 use super::verdict::predictions;
-use crate::diff::decide::{Documents, PairRules};
 use crate::input::objects::{InputObject, PairingObstacle, StreamPart};
 use crate::providers::facts::kubernetes::is_live_object;
 use crate::report::{ExtraInputs, ReviewedPair, is_for_list};
 use crate::schema::{KeyReason, KeyReasonKind, OldIs, Options, PredictedVerdict, ReasonDetail};
 use crate::secrets::SecretTexts;
-use crate::syntax::cursor::Cursor;
+use crate::verdict::{Documents, PairRules};
 use json_diff::json::{Document, quoted};
 use json_diff::kinds::Dialect;
+use resource_diff::syntax::cursor::Cursor;
 use std::rc::Rc;
 
 /// Compares two documents whole, and also each of their objects.
@@ -190,6 +190,6 @@ fn differs(object: &ComparedPair) -> bool {
             != PredictedVerdict::NoChange;
     }
     reviewed.documents.lifecycle().is_some()
-        || reviewed.decision().site_decisions().next().is_some()
+        || reviewed.decision().sites.site_decisions().next().is_some()
         || !object.differences(&reviewed).mistyped.is_empty()
 }

@@ -2,9 +2,9 @@
 
 use super::differences::PairDifferences;
 use crate::schema::{KeyReason, KeyReasonKind, ReasonDetail};
-use crate::syntax::cursor::Cursor;
 use json_diff::path::{Path, Step};
 use json_diff::sort::Gather;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeMap;
 
 /// Deeper objects are not searched. The limit bounds recursion.
@@ -46,7 +46,7 @@ fn reordered_object(differences: &PairDifferences) -> Option<Path> {
     }
 
     // If the object is inside a secret, return the secret's path, because the keys below it are secret too.
-    let (masking, rules) = (&reviewed.explained.masking, reviewed.decision().differences.rules());
+    let (masking, rules) = (&reviewed.explained.masking, reviewed.decision().sites.differences.rules());
     let is_secret = |path: &Path| {
         path.find(&documents.new)
             .is_some_and(|node| masking.redacts_structure(rules, &documents.new, node, path))

@@ -3,18 +3,19 @@
 //! Old is often what an API returned. The service may then have set a key that only Old has, and may never return one that only New has.
 //! The values cannot show that: a live object looks the same after the user has removed its name.
 
-use crate::diff::decide::SiteContext;
 use crate::providers::facts::kubernetes::{LiveOrigin, is_live_object};
 use crate::providers::facts::{AppliedFacts, of_wrapper, values_at};
+use crate::providers::server_fields::SERVER_FIELD;
 use crate::report::{ReviewedPair, live_origin};
-use crate::rules::{Rule, SERVER_FIELD, STEPS, Scope, Word};
 use crate::schema::OldIs;
-use crate::syntax::cursor::Cursor;
 use crate::tools::kubernetes::is_object;
 use json_diff::diagnostic::{Code, Span};
 use json_diff::json::{Document, NodeKind};
 use json_diff::kinds::ChangeKind;
 use json_diff::path::{Path, Step};
+use resource_diff::decide::SiteContext;
+use resource_diff::rules::{Rule, STEPS, Scope, Word};
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeMap;
 
 /// An unsettled key of one document.
@@ -114,7 +115,7 @@ impl<'p> OneSidedKeys<'p> {
     /// Whether provider facts say what omitting the key means. `CloudFormation`'s schemas do not.
     fn is_settled(&self, context: &SiteContext, path: &Path) -> bool {
         let Some(applied @ AppliedFacts { facts, .. }) = self.facts else { return false };
-        applied.is_managed(path) || (!facts.is_partial && context.has_scope_from_facts())
+        applied.is_managed(path) || (!facts.is_partial && context.has_fallback_scope())
     }
 }
 

@@ -6,7 +6,7 @@ use crate::input::objects::{ManifestPair, StreamPart, pair_lone, pair_streams};
 use crate::providers::facts::kubernetes::is_live_object;
 use crate::report::ReviewedPair;
 use crate::schema::{Classification, OldIs};
-use crate::syntax::cursor::Cursor;
+use resource_diff::syntax::cursor::Cursor;
 use serde::Serialize;
 
 /// Its names are not redacted, so they are only for matching.
@@ -82,10 +82,10 @@ fn lone_pairing(compared: &ReviewedPair) -> Option<StreamPairing> {
     }
 
     let is_ignored = |key: &str| {
-        let mut ignored = decision.contexts(|site| matches!(site.classification, Classification::Ignored(_)));
-        ignored.any(|(_, context)| {
-            !context.has_scope_from_facts() && context.path().keys().eq(["metadata", key])
-        })
+        let mut ignored =
+            decision.sites.contexts(|site| matches!(site.classification, Classification::Ignored(_)));
+        ignored
+            .any(|(_, context)| !context.has_fallback_scope() && context.path().keys().eq(["metadata", key]))
     };
 
     let mut manifests = pair_lone([&documents.old, &documents.new], &is_ignored)?;

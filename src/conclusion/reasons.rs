@@ -7,13 +7,13 @@ use super::line_diff::header_reasons;
 use super::manifest::{is_replaced_by_rule, manifest_reasons};
 use super::observations::observations;
 use super::revision::is_new_revision;
-use crate::diff::decide::SiteContext;
-use crate::normalize::{StringSyntax, is_empty, quantity_in_base_units};
 use crate::providers::facts::{AppliedFacts, kubernetes};
-use crate::rules::Cost;
 use crate::schema::{Action, Classification, KeyReason, KeyReasonKind, Prediction, ReasonDetail};
-use crate::syntax::cursor::Cursor;
 use json_diff::json::{Document, NodeId, NodeKind};
+use resource_diff::decide::SiteContext;
+use resource_diff::normalize::{StringSyntax, is_empty, quantity_in_base_units};
+use resource_diff::rules::Cost;
+use resource_diff::syntax::cursor::Cursor;
 use std::cmp::Ordering;
 
 pub fn reasons(differences: &PairDifferences, expected: &Prediction) -> Vec<KeyReason> {
@@ -80,7 +80,7 @@ fn fact_reasons(differences: &PairDifferences, facts: &AppliedFacts) -> Vec<KeyR
     }
 
     let decision = differences.reviewed.decision();
-    for (_, context) in decision.contexts(|site| site.classification == Classification::Computed) {
+    for (_, context) in decision.sites.contexts(|site| site.classification == Classification::Computed) {
         if !context.old.is_some_and(|node| has_value(context.documents.old, node)) {
             reasons.push(KeyReason::at(&context.path(), KeyReasonKind::EmptyKey));
         }

@@ -1,8 +1,8 @@
 //! Recognizes the values that a tool resolves when it deploys, such as `{"Ref": "Vpc"}` or `"${var.name}"`.
 
-use crate::diff::decide::SiteContext;
-use crate::syntax::cursor::Cursor;
 use json_diff::json::{Document, NodeId};
+use resource_diff::decide::SiteContext;
+use resource_diff::syntax::cursor::Cursor;
 
 const DYNAMIC_REFERENCE: &str = "{{resolve:";
 

@@ -2,9 +2,9 @@
 
 use super::blend::{Blend, RowSet, UNSHOWN, blend};
 use super::difference::PairDifference;
-use crate::diff::decide::SiteContext;
 use crate::schema::{Action, DiffRow};
 use json_diff::path::covers;
+use resource_diff::decide::SiteContext;
 
 #[derive(Clone)]
 pub struct TriedValue<'r> {

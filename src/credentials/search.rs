@@ -3,12 +3,12 @@
 use super::generated::{generated_words, is_base64};
 use super::text::{FoundCredential, credentials};
 use crate::memo::TextMemo;
-use crate::normalize::{base64_decoded, is_empty};
 use crate::secret_names::{NameKind, is_secret_name};
-use crate::syntax::cursor::Cursor;
-use crate::syntax::embedded::json_kind;
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
 use json_diff::pulumi_value;
+use resource_diff::normalize::{base64_decoded, is_empty};
+use resource_diff::syntax::cursor::Cursor;
+use resource_diff::syntax::embedded::json_kind;
 use std::ops::Range;
 
 /// The nesting limit for embedded documents. Deeper ones are redacted.
@@ -245,8 +245,8 @@ pub fn decoded(run: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::normalize::base64_encoded;
     use proptest::prelude::*;
+    use resource_diff::normalize::base64_encoded;
     use serde_json::{Value, json};
 
     #[test]

@@ -1,19 +1,19 @@
 //! Classifies the cause of a difference from its values and the normalizers that resolve it.
 
 use super::explanation::RuleSuggestion;
-use crate::diff::compare;
-use crate::diff::decide::{NewIs, PlanMetadata, SiteContext};
-use crate::diff::equivalence::{is_arm_expression, is_service_mask};
-use crate::model::engine_keys::is_pulumi_metadata;
-use crate::normalize;
-use crate::rules::{Scope, Word};
+use crate::equivalence::{is_arm_expression, is_service_mask};
 use crate::schema::{Cause, Classification, Grade, OldIs};
-use crate::syntax::cursor::Cursor;
-use crate::syntax::yaml::is_alias;
+use crate::verdict::{NewIs, PlanMetadata};
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Dialect, ValueType};
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value::{self, Scalar};
+use resource_diff::decide::SiteContext;
+use resource_diff::engine_keys::is_pulumi_metadata;
+use resource_diff::rules::{Scope, Word};
+use resource_diff::syntax::cursor::Cursor;
+use resource_diff::syntax::yaml::is_alias;
+use resource_diff::{compare, normalize};
 
 pub fn cause(context: &SiteContext, class: Classification, suggested: Option<&RuleSuggestion>) -> Cause {
     match class {

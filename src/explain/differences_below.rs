@@ -1,8 +1,8 @@
 //! Finds the real differences under a path.
 
-use crate::diff::compare::Differences;
 use json_diff::diff::PathId;
 use json_diff::kinds::ChangeKind;
+use resource_diff::compare::Differences;
 
 /// Indexes the selected differences by ancestor path. They are in document order, so those under one path are
 /// contiguous.

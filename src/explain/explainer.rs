@@ -2,15 +2,16 @@
 
 use super::cause::switches_block;
 use super::explanation::{Explanation, RuleSuggestion, SiteExplanation};
-use crate::diff::compare::Differences;
-use crate::diff::decide::{PlanMetadata, ResourceDecision, SiteContext};
 use crate::explain::suggest::accepted::AcceptedWords;
-use crate::rules::Term;
 use crate::schema::{Classification, Grade, OldIs};
 use crate::secrets::Masking;
+use crate::verdict::{PlanMetadata, ResourceDecision};
 use json_diff::diff::{DiffSite, PathId};
 use json_diff::kinds::ChangeKind;
 use json_diff::path::Path;
+use resource_diff::compare::Differences;
+use resource_diff::decide::SiteContext;
+use resource_diff::rules::Term;
 use std::collections::BTreeSet;
 
 /// The nesting limit for lists and embedded documents.

@@ -1,12 +1,12 @@
 //! The explanation data from which messages and suggestions are built.
 
+use super::alignment::ListAlignment;
 use super::layout::Layout;
-use crate::diff::compare::ListAlignment;
-use crate::diff::decide::ChangeEffect;
-use crate::rules::Term;
 use crate::schema::{Cause, Grade};
 use json_diff::diff::PathId;
 use json_diff::path::Path;
+use resource_diff::decide::ChangeEffect;
+use resource_diff::rules::Term;
 
 /// Explains the differences of one comparison.
 #[derive(Default)]

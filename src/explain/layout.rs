@@ -1,8 +1,8 @@
 //! Identifies formatting differences between two serializations of a document.
 
-use crate::diff::compare::Differences;
 use json_diff::diff::{DocumentRefs, NodePair};
 use json_diff::json::{self, Limits, NodeId, NodeKind};
+use resource_diff::compare::Differences;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Layout {

@@ -3,18 +3,18 @@
 //! Messages must quote only values that `MessageFacts` marks as displayable, so that they never contain a
 //! secret.
 
+use super::alignment::ListAlignment;
 use super::assessment::Assessment;
 use super::explanation::{Alignment, GroupExplanation, NestedDiff, RemainingDifference, RuleSuggestion};
 use super::quoted::value_names;
 use super::{invisible, layout};
-use crate::diff::compare::ListAlignment;
-use crate::diff::decide::SiteContext;
-use crate::model::engine_keys::PROVIDER_CODE;
-use crate::rules::{Cost, EqualityWord, Term};
 use crate::schema::{Action, Cause, Classification, Grade, OldIs, ReallyChanges, SettledBy, ShownValue};
 use json_diff::json::{Document, NodeId};
 use json_diff::kinds::ValueType;
 use json_diff::pulumi_value::{self, Scalar};
+use resource_diff::decide::SiteContext;
+use resource_diff::engine_keys::PROVIDER_CODE;
+use resource_diff::rules::{Cost, EqualityWord, Term};
 use std::borrow::Cow;
 
 /// Labels for the two sides and for the whole document.

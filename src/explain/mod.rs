@@ -2,6 +2,7 @@
 //!
 //! This stage does not change verdicts. Every value passes through `secrets` before it reaches a message.
 
+mod alignment;
 mod assessment;
 mod cause;
 mod differences_below;
@@ -20,6 +21,7 @@ mod text_diff;
 pub use crate::secrets::{
     Masking, SecretTexts, holds_secret, may_have_state_secrets, shown_value, shown_values, state_secrets,
 };
+pub use alignment::{ListAlignment, list_alignment};
 pub use assessment::{Assessment, Assessor, Observation, READER_CONVERTS, by_rule};
 pub use cause::{cause, is_unevaluated, replaces_mask};
 pub use explainer::Explainer;
@@ -31,10 +33,10 @@ pub use message::{
 };
 pub use quoted::value_names;
 
-use crate::diff::decide::SiteContext;
 use crate::schema::TextPart;
 use json_diff::kinds::ValueType;
 use json_diff::pulumi_value::{self, Scalar};
+use resource_diff::decide::SiteContext;
 
 /// Diffs the values if both are strings. Call it only for values that may be displayed.
 pub fn text(context: &SiteContext) -> Option<Vec<TextPart>> {

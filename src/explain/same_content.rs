@@ -1,11 +1,11 @@
 //! Checks whether two strings have the same content apart from Base64 encoding, document order or their
 //! ending. It exposes no content, so it is safe for sensitive values.
 
-use crate::normalize::base64_decoded;
-use crate::syntax::embedded::holds_json;
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
 use json_diff::path::Path;
 use json_diff::sort::Order;
+use resource_diff::normalize::base64_decoded;
+use resource_diff::syntax::embedded::holds_json;
 
 /// The nesting limit for sorted containers.
 const DEPTH: u32 = 100;

@@ -7,11 +7,11 @@
 //!
 //! That is no evidence of equivalence, so it only leaves the question open. Repeated items count.
 
-use crate::diff::decide::SiteContext;
-use crate::syntax::cursor::Cursor;
-use crate::syntax::embedded::read_container;
 use json_diff::json::{NodeKind, is_number};
 use json_diff::sort::Order;
+use resource_diff::decide::SiteContext;
+use resource_diff::syntax::cursor::Cursor;
+use resource_diff::syntax::embedded::read_container;
 
 const OTHER_SHAPE: &str =
     "Both sides have the same items. Equivalent only if the cloud API converts between the two.";

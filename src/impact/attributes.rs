@@ -7,12 +7,12 @@ use super::spelling::{is_same_name, name_hash};
 use crate::model::{Listing, OmittedMembers, ResourceChange, Settings, is_marker};
 use crate::plan::ResourceValues;
 use crate::providers::quirks::TOOLS;
-use crate::syntax::cursor::Cursor;
 use json_diff::diff::Side;
 use json_diff::json::{self, Document, Limits, Member, NodeId, NodeKind};
 use json_diff::kinds::ValueType;
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
+use resource_diff::syntax::cursor::Cursor;
 use serde_json::Value;
 
 /// A scalar as unquoted text, so that `"7"` equals `7`.

@@ -3,8 +3,8 @@
 use super::spelling::is_same_name;
 use crate::model::{DiskList, ResourceChange, Settings};
 use crate::plan::ResourceValues;
-use crate::syntax::cursor::Cursor;
 use json_diff::path::{Path, Step};
+use resource_diff::syntax::cursor::Cursor;
 
 /// The type, as the catalog names it.
 pub const INSTANCE: &str = "AWS:EC2:Instance";

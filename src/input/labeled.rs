@@ -2,7 +2,7 @@
 //!
 //! A label may be written as a key, a heading, a comment or in bold. Each document may have its own code fence.
 
-use crate::syntax;
+use crate::parsing;
 
 const LABELS: [&str; 2] = ["old", "new"];
 const FENCES: [&str; 2] = ["```", "~~~"];
@@ -17,7 +17,7 @@ struct SideLabel {
 
 /// Returns the old and the new document as they are written. `None` if the text may hold more, which would go unread.
 pub fn labeled_sides(text: &str) -> Option<[&str; 2]> {
-    let text = syntax::without_fence(text.trim_start_matches('\u{feff}'));
+    let text = parsing::without_fence(text.trim_start_matches('\u{feff}'));
     let [first, second] = &labels_in(text)[..] else { return None };
     if first.side == second.side {
         return None;

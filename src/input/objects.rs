@@ -1,10 +1,10 @@
 //! The objects of an input that has several: a line diff, or two streams of manifests.
 
 use super::excerpt::edited_source;
-use crate::syntax::cursor::Cursor;
 use crate::tools::kubernetes::PairedStreams;
 use json_diff::json::{Document, Limits, NodeKind};
 use json_diff::pulumi_value;
+use resource_diff::syntax::cursor::Cursor;
 use std::rc::Rc;
 
 pub use super::excerpt::InputObject;

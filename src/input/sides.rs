@@ -2,11 +2,12 @@
 
 use super::dispatch;
 use super::labeled::labeled_sides;
+use crate::parsing;
 use crate::schema::Confidence;
-use crate::syntax::{self, cursor::Cursor};
 use crate::tools::pulumi::urn;
 use crate::tools::terraform::lone_change::is_change;
 use json_diff::json::Limits;
+use resource_diff::syntax::cursor::Cursor;
 use serde::Serialize;
 
 /// The keys of the old and the new side: in a custom resource event, in a generic change, in a Pulumi provider's request, and in a
@@ -58,9 +59,9 @@ impl BothSides {
 
 /// The sides that are members of one object.
 fn members_of(input: Vec<u8>) -> Option<BothSides> {
-    let document = syntax::read(input, Limits::default()).ok()?;
+    let document = parsing::read(input, Limits::default()).ok()?;
     let root = Cursor::root(&document);
-    if is_change(root) || syntax::has_omissions(&document) || syntax::is_ambiguous(&document) {
+    if is_change(root) || parsing::has_omissions(&document) || parsing::is_ambiguous(&document) {
         return None;
     }
     let mut present = SIDE_KEYS.into_iter().filter(|keys| keys.iter().all(|key| root.has(key)));

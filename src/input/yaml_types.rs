@@ -2,16 +2,17 @@
 //!
 //! Other documents keep such scalars as strings, because their tools disagree: Ansible reads `22:22` as a number, and Helm does not.
 
+use crate::parsing;
 use crate::secret_names::is_secret_data;
-use crate::syntax::cursor::Cursor;
-use crate::syntax::{self, yaml::kubernetes_json};
 use crate::tools::cloudformation::values::booleans::EqualBooleans;
 use crate::tools::kubernetes::is_manifest;
 use json_diff::diagnostic::Span;
 use json_diff::json::{Document, Limits};
 use json_diff::sort::Order;
+use resource_diff::syntax::cursor::Cursor;
+use resource_diff::syntax::yaml::kubernetes_json;
 
-/// Covers each manifest of a stream or a `List`. See also [`syntax::disambiguate`].
+/// Covers each manifest of a stream or a `List`. See also [`parsing::disambiguate`].
 pub fn with_tool_types([old, new]: [Document; 2], limits: Limits) -> [Document; 2] {
     let documents = [&old, &new];
     if documents.iter().all(|document| document.source().original().is_none()) {
@@ -23,14 +24,14 @@ pub fn with_tool_types([old, new]: [Document; 2], limits: Limits) -> [Document; 
     // Use Kubernetes' types only if every side with an ambiguous scalar has a manifest. Otherwise the same
     // text, such as `0644`, would differ just because one side lacks its `kind`.
     let are_read_alike =
-        (0..2).all(|side| !manifests[side].spans.is_empty() || !syntax::is_ambiguous(documents[side]));
+        (0..2).all(|side| !manifests[side].spans.is_empty() || !parsing::is_ambiguous(documents[side]));
     let types = |scalar: Cursor| {
         let in_manifest =
             if are_read_alike { manifests[usize::from(scalar.is_in(&new))].json_of(scalar) } else { None };
         in_manifest.or_else(|| booleans.json_of(scalar))
     };
 
-    let [typed_old, typed_new] = syntax::disambiguate(documents, &types, limits);
+    let [typed_old, typed_new] = parsing::disambiguate(documents, &types, limits);
     [typed_old.unwrap_or(old), typed_new.unwrap_or(new)]
 }
 
@@ -40,7 +41,7 @@ pub fn with_manifest_types(document: Document, limits: Limits) -> Document {
     if manifests.spans.is_empty() {
         return document;
     }
-    syntax::with_types(&document, &|scalar| manifests.json_of(scalar), limits).unwrap_or(document)
+    parsing::with_types(&document, &|scalar| manifests.json_of(scalar), limits).unwrap_or(document)
 }
 
 /// The top-level values of a document's manifests, without the data of Secrets.

@@ -3,9 +3,9 @@
 use super::address::{Place, instance_keys};
 use super::settings::{DiskList, Settings};
 use crate::schema::{DiffRow, Event, RowMark, TemplateForm, Tool};
-use crate::syntax::cursor::Cursor;
 use json_diff::kinds::Dialect;
 use json_diff::path::Path;
+use resource_diff::syntax::cursor::Cursor;
 use std::ops::Range;
 
 #[derive(Debug)]

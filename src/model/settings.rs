@@ -1,6 +1,6 @@
 //! The settings that a tool supplies beside a resource's values.
 
-use crate::syntax::cursor::Cursor;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeMap;
 
 /// Settings by name, each as JSON.

@@ -70,8 +70,10 @@ impl ReviewedPlan {
     fn rule_mistakes(&self, id: ChangeId) -> Vec<Problem> {
         let Some(resource) = self.resource(id) else { return Vec::new() };
         let decision = resource.decision();
-        decision
-            .rule_mistakes(&RuleUsage::new(&decision.differences, &resource.documents.new).unused, &|_| false)
+        decision.rule_mistakes(
+            &RuleUsage::new(&decision.sites.differences, &resource.documents.new).unused,
+            &|_| false,
+        )
     }
 
     /// Problems with the plan and its values.

@@ -5,3 +5,4 @@ pub mod assets;
 pub mod facts;
 pub mod quirks;
 pub mod routine;
+pub mod server_fields;

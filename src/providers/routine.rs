@@ -1,8 +1,8 @@
 //! The types whose replacement is the routine way to deploy code. `RoutineType` is the schema of `data/impact/routine.json`.
 
 use super::quirks::{bridged_type, fold_name, short_type};
-use crate::syntax::cursor::Cursor;
 use json_diff::json::NodeKind;
+use resource_diff::syntax::cursor::Cursor;
 use serde::Deserialize;
 use std::sync::LazyLock;
 

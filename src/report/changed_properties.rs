@@ -3,14 +3,15 @@
 use super::explained_decision::masking;
 use super::findings::three_way::is_declared;
 use super::resource::ReviewedResource;
-use crate::diff::decide::{SiteContext, SiteDecision, ThreeWay};
 use crate::explain::Masking;
-use crate::normalize::reference_id;
-use crate::rules::{EqualityWord, Term, has_equality};
 use crate::schema::{ChangedProperty, FieldAction, PropertyAction};
+use crate::verdict::ThreeWay;
 use indexmap::IndexMap;
 use json_diff::json::{self, Decimal, Document, Float, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
+use resource_diff::decide::{SiteContext, SiteDecision};
+use resource_diff::normalize::reference_id;
+use resource_diff::rules::{EqualityWord, Term, has_equality};
 
 /// A difference that affects the action, between an update's source and target values.
 struct CostlyDifference<'d> {
@@ -25,7 +26,7 @@ impl ReviewedResource {
             Some(three_way) if three_way.is_gone() => Vec::new(),
             Some(three_way) => self.against_remote(three_way),
             None => {
-                let costly = self.decision().contexts(SiteDecision::has_effect);
+                let costly = self.decision().sites.contexts(SiteDecision::has_effect);
                 let mut costly = costly.map(|(decision, context)| CostlyDifference {
                     context,
                     forces_replace: decision.forces_replace()

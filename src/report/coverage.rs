@@ -1,16 +1,16 @@
 //! Reports what rules and provider facts know about the differences of two documents.
 
 use super::resource::ReviewedResource;
-use crate::diff::decide::SiteContext;
 use crate::model::ATTRIBUTES;
 use crate::providers::facts::AppliedFacts;
 use crate::providers::facts::kubernetes::LiveOrigin;
 use crate::providers::quirks::attribute_names;
 use crate::schema::{Action, Classification, Coverage, OldIs};
-use crate::syntax::cursor::Cursor;
 use json_diff::json::NodeKind;
 use json_diff::kinds::ChangeKind;
 use json_diff::path::Path;
+use resource_diff::decide::SiteContext;
+use resource_diff::syntax::cursor::Cursor;
 
 pub fn coverage(
     reviewed: &ReviewedResource,
@@ -26,10 +26,11 @@ pub fn coverage(
         ..Coverage::default()
     };
     let drift = reviewed.three_way.iter().filter_map(|three_way| three_way.drift.as_ref());
-    let sites = decision.contexts(|_| true).chain(drift.flat_map(|drift| drift.contexts(|_| true)));
+    let sites =
+        decision.sites.contexts(|_| true).chain(drift.flat_map(|drift| drift.sites.contexts(|_| true)));
     for (site, context) in sites {
         if site.classification == Classification::Computed {
-            coverage.unset.extend(context.has_scope_from_facts().then(|| context.path().to_string()));
+            coverage.unset.extend(context.has_fallback_scope().then(|| context.path().to_string()));
         } else if site.has_effect() || site.classification.is_same() {
             add_finding(&mut coverage, reviewed, &context, site.classification, applied);
         }
@@ -85,7 +86,7 @@ fn is_removed_by_user(
     }
 
     let is_template = applied.is_some_and(|applied| applied.facts.is_partial);
-    context.site.kind == ChangeKind::Delete && (context.has_scope_from_facts() || is_template)
+    context.site.kind == ChangeKind::Delete && (context.has_fallback_scope() || is_template)
 }
 
 /// What is known about a difference, if it is a value that only a live Kubernetes object has.

@@ -1,11 +1,11 @@
 //! Assessed differences. Findings, groups, causes and verdicts are all projections of them.
 
-use crate::diff::compare::Differences;
 use crate::explain::{Assessment, Consequence};
 use crate::schema::{Cause, ChangeKind, ChangedBy, Classification, Finding, Grade, ReallyChanges, steps};
 use json_diff::diff::DiffSite;
 use json_diff::path::{Path, Step};
 use json_diff::sort::Gather;
+use resource_diff::compare::Differences;
 use std::collections::BTreeMap;
 
 /// One logical difference. A reordered list is one, however many positions differ.

@@ -2,17 +2,17 @@
 
 use crate::credentials::SecretEvidence;
 use crate::diagnostics::diagnostic;
-use crate::diff::decide::{Documents, PlanMetadata};
 use crate::input::align::AlignedPair;
 use crate::input::dispatch::with_server_fields;
 use crate::input::excerpt::{DiffSource, Excerpt};
-use crate::rules::{Rules, Scope, Word};
 use crate::schema::Diagnostic;
 use crate::secret_names::NameKind;
 use crate::secrets::SecretTexts;
-use crate::syntax::cursor::Cursor;
+use crate::verdict::{Documents, PlanMetadata};
 use json_diff::json::LineIndex;
 use json_diff::path::{Path, Step};
+use resource_diff::rules::{Rules, Scope, Word};
+use resource_diff::syntax::cursor::Cursor;
 use std::rc::Rc;
 
 /// Whether all top-level keys of the documents are those of one resource.

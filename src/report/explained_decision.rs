@@ -1,10 +1,10 @@
 //! Combines a decision with its explanation and redaction settings.
 
-use crate::diff::decide::ResourceDecision;
 use crate::explain::{Explainer, Explanation, Masking, SecretTexts, SideLabels, state_secrets};
 use crate::schema::Outcome;
 use crate::secrets::add_differing_credentials;
 use crate::tools::pulumi::engine;
+use crate::verdict::ResourceDecision;
 use json_diff::diff::{DocumentRefs, PairId};
 use json_diff::path::Path;
 use json_diff::path_set::PatternSet;
@@ -48,7 +48,7 @@ impl ExplainedDecision {
     }
 
     pub fn explanation(&self) -> &Explanation {
-        self.explanation.get_or_init(|| self.explainer().explain(&self.decision.differences))
+        self.explanation.get_or_init(|| self.explainer().explain(&self.decision.sites.differences))
     }
 
     pub fn explainer(&self) -> Explainer<'_> {
@@ -59,7 +59,7 @@ impl ExplainedDecision {
 /// Builds the redaction settings for a decision.
 pub fn masking(decision: &ResourceDecision, display: &DisplayContext) -> Masking {
     let r#type = decision.options.r#type.as_deref().unwrap_or_default();
-    let pair = decision.differences.pairs.documents(PairId::MAIN);
+    let pair = decision.sites.differences.pairs.documents(PairId::MAIN);
     let paths = secret_paths(
         pair,
         r#type,

@@ -1,12 +1,12 @@
 //! Adapts rules to an input with several objects. A rule applies inside each of them.
 
-use crate::diff::compare::reach_into_strings;
-use crate::diff::decide::Documents;
 use crate::input::objects::{InputObject, StreamPart};
-use crate::rules::{Rule, Rules, Scope, Term, Word};
-use crate::syntax::cursor::Cursor;
+use crate::verdict::Documents;
 use json_diff::diagnostic::Span;
 use json_diff::path::{Path, Step};
+use resource_diff::compare::reach_into_strings;
+use resource_diff::rules::{Rule, Rules, Scope, Term, Word};
+use resource_diff::syntax::cursor::Cursor;
 use std::rc::Rc;
 
 const ITEMS: &str = "items";

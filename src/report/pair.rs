@@ -10,7 +10,6 @@ use super::object_rules::{is_used_in_stream, with_object_rules, with_stream_secr
 use super::resource::{ReviewCache, ReviewedResource};
 use super::update_body::{self, UpdateMask, update_body};
 use crate::diagnostics::diagnostics;
-use crate::diff::decide::{Documents, PairRules, PlanMetadata, ResourceDecision, ThreeWay, limits};
 use crate::explain::{SecretTexts, may_have_state_secrets, state_secrets};
 use crate::input::align::AlignedPair;
 use crate::input::dispatch::{ignore_server_fields, many_resources_warning};
@@ -22,14 +21,16 @@ use crate::providers::facts::{
 use crate::report::diagnostics::provider_answers::ProviderAnswers;
 use crate::report::diagnostics::remote_diagnostics;
 use crate::report::diagnostics::rule_usage::RuleUsage;
-use crate::rules::{Cost, Rule, Rules, Scope, Term, Word, WrittenRule};
+use crate::rule_edits::WrittenRule;
 use crate::schema::{Action, Certainty, Coverage, Diagnostic, Input, OldIs, Options, Resource};
 use crate::secrets::StateSecret;
+use crate::verdict::{Documents, PairRules, PlanMetadata, ResourceDecision, ThreeWay, limits};
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::diff::ListMode;
 use json_diff::json::Document;
 use json_diff::path::Path;
 use json_diff::pulumi_value;
+use resource_diff::rules::{Cost, Rule, Rules, Scope, Term, Word};
 use std::rc::Rc;
 
 /// Optional inputs of a comparison, as JSON.
@@ -215,8 +216,8 @@ impl ReviewedPair {
         }
 
         let is_cost = |rule: &&Rc<Rule>| rule.is_users_cost_from(lowest);
-        let unused = RuleUsage::new(&decision.differences, &self.resource.documents.new).unused;
-        decision.differences.rules().rules().iter().filter(is_cost).count()
+        let unused = RuleUsage::new(&decision.sites.differences, &self.resource.documents.new).unused;
+        decision.sites.differences.rules().rules().iter().filter(is_cost).count()
             > unused.iter().filter(is_cost).count()
     }
 
@@ -247,7 +248,7 @@ impl ReviewedPair {
 
     /// The rules that provider facts add to the user's.
     pub fn fact_rules(&self) -> Vec<WrittenRule> {
-        let rules = self.resource.decision().differences.rules().rules().iter();
+        let rules = self.resource.decision().sites.differences.rules().rules().iter();
         // Omit conditional costs: they apply to these values only, so they cannot be reused as rules.
         let forced: Vec<&Path> = self.facts.iter().flat_map(AppliedFacts::forced_by_condition).collect();
         let is_conditional = |rule: &Rule| {
@@ -293,7 +294,7 @@ impl ReviewedPair {
         let mut usage = self.rule_usage();
         let mistakes = decision.rule_mistakes(&usage.unused, &may_match_elsewhere);
         usage.unused.retain(|rule| !may_match_elsewhere(rule));
-        let rules = decision.differences.rules();
+        let rules = decision.sites.differences.rules();
         let unused = usage.unused_notes(rules, [&documents.old, &documents.new]);
         let mut all = self.rules.diagnostics(rules, unused, mistakes);
         all.extend(decision.diagnostics(documents, three_way, &usage.computed_and_set));
@@ -326,10 +327,10 @@ impl ReviewedPair {
     /// A rule is unused only if it matches in neither the local changes nor the drift.
     fn rule_usage(&self) -> RuleUsage {
         let ReviewedResource { documents, three_way, .. } = &*self.resource;
-        let mut usage = RuleUsage::new(&self.resource.decision().differences, &documents.new);
+        let mut usage = RuleUsage::new(&self.resource.decision().sites.differences, &documents.new);
 
         if let Some(drift) = three_way.as_ref().and_then(|three_way| three_way.drift.as_ref()) {
-            let drift_usage = RuleUsage::new(&drift.differences, &documents.new);
+            let drift_usage = RuleUsage::new(&drift.sites.differences, &documents.new);
             usage.unused.retain(|rule| drift_usage.unused.iter().any(|other| Rc::ptr_eq(other, rule)));
         }
 
@@ -602,7 +603,7 @@ fn display_context(
 ) -> DisplayContext {
     let searches_state = state_search != StateSearch::Skip;
     let mut lacks_state_secrets = searches_state;
-    let rules = decision.differences.rules();
+    let rules = decision.sites.differences.rules();
     let unread = documents.excerpt.as_ref().map(|excerpt| unread_secrets(excerpt, rules));
     let mut texts = unread.unwrap_or_default();
 

@@ -4,7 +4,7 @@
 use super::markers::{elide_hidden_parts, remove_gaps, remove_hidden_parts};
 use crate::explain::SecretTexts;
 use crate::model::is_marker;
-use crate::rules::WrittenRule;
+use crate::rule_edits::WrittenRule;
 use crate::schema::{
     AccessHolder, Action, AddressMove, Affected, Affects, AlignedElements, AttributeOrigin, AttributeValue,
     Because, CallEnd, CanonicalValues, Cause, CausedBy, Certainty, ChangeKind, ChangedBy, ChangedProperty,

@@ -16,6 +16,6 @@ impl ReviewedResource {
             _ => return None,
         };
 
-        self.explained.masking.value_at(self.decision().differences.rules(), document, &Path::default())
+        self.explained.masking.value_at(self.decision().sites.differences.rules(), document, &Path::default())
     }
 }

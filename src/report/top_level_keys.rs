@@ -2,14 +2,14 @@
 
 use super::redact::redact_fields;
 use super::{Redact, ReviewedPair, ReviewedResource};
-use crate::diff::decide::SiteDecision;
 use crate::explain::may_have_state_secrets;
-use crate::syntax::cursor::Cursor;
 use indexmap::IndexSet;
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
 use json_diff::sort::Gather;
+use resource_diff::decide::SiteDecision;
+use resource_diff::syntax::cursor::Cursor;
 use serde::Serialize;
 use std::collections::BTreeSet;
 
@@ -77,6 +77,7 @@ impl ReviewedPair {
         let reviewed = self.resource();
         let differing: Vec<Path> = reviewed
             .decision()
+            .sites
             .contexts(SiteDecision::is_difference)
             .map(|(_, context)| context.path())
             .collect();
@@ -199,7 +200,7 @@ fn unmasked_value(reviewed: &ReviewedResource, path: &Path) -> Option<String> {
         return None;
     }
 
-    let rules = reviewed.decision().differences.rules();
+    let rules = reviewed.decision().sites.differences.rules();
     let is_masked =
         [old, new].iter().any(|side| reviewed.explained.masking.reason_at(rules, side, path).is_some());
     if is_masked || reviewed.credentials().are_in(new, node) {
@@ -214,7 +215,7 @@ fn visible_collections<'r>(reviewed: &'r ReviewedResource, path: &Path) -> Optio
         return None;
     }
 
-    let rules = reviewed.decision().differences.rules();
+    let rules = reviewed.decision().sites.differences.rules();
     let [old, new] = [&reviewed.documents.old, &reviewed.documents.new].map(|document| {
         let node = path.find(document)?;
         let value = Cursor::at(document, node);
@@ -237,7 +238,7 @@ fn match_keys([old, new]: [Cursor; 2]) -> Vec<String> {
 }
 
 fn users_cost(reviewed: &ReviewedResource, path: &Path) -> Option<String> {
-    let state = reviewed.decision().differences.rules().at(path);
+    let state = reviewed.decision().sites.differences.rules().at(path);
     let (_, rule) = state.resolved.cost.as_ref().filter(|(_, rule)| rule.source.is_none())?;
     rule.words.iter().find(|term| term.word.cost().is_some()).map(ToString::to_string)
 }

@@ -1,7 +1,7 @@
 //! Lists keys that are counted but not reported as findings.
 
-use crate::diff::decide::{Documents, ResourceDecision, visible_part};
 use crate::schema::{Classification, UnlistedKey, UnlistedKeys, UnlistedKind};
+use crate::verdict::{Documents, ResourceDecision, visible_part};
 use json_diff::diff::{self, DocumentPairs, NodePair, PathId, PathTree};
 use json_diff::json::{Document, NodeId};
 use json_diff::pulumi_value;
@@ -23,9 +23,9 @@ impl ResourceDecision {
             UnlistedKind::Ignored => Classification::Computed,
         };
         let sites_of_kind =
-            self.site_decisions().filter(|(decision, _)| decision.classification == classification);
+            self.sites.site_decisions().filter(|(decision, _)| decision.classification == classification);
         let sites_of_kind: Vec<PathId> = sites_of_kind.map(|(_, site)| site.path).collect();
-        let differences = &self.differences;
+        let differences = &self.sites.differences;
         if kind != UnlistedKind::Unchanged {
             return listed(&sites_of_kind, &differences.paths, &differences.pairs, from);
         }

@@ -1,13 +1,13 @@
 //! Computes the properties that an update request would send.
 
-use crate::diagnostics::listed;
-use crate::diff::decide;
 use crate::schema::{Options, UpdateBody};
+use crate::verdict;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::path_set::PatternSet;
 use json_diff::sort::Order;
+use resource_diff::name_list::listed;
 use std::cell::LazyCell;
 
 const ALL: &str = "*";
@@ -29,7 +29,7 @@ pub fn update_body(changed: &[Path], new: &Document, mask: &UpdateMask) -> Updat
                 changed.len() <= MAX_DIRECT_LOOKUPS && new.member(new.root(), key).is_some();
             is_found_directly || keys.contains(key)
         }
-        _ => decide::node_at(new, path).is_some(),
+        _ => verdict::node_at(new, path).is_some(),
     };
 
     let mut body = UpdateBody { set: Vec::new(), unset: Vec::new(), withheld: Vec::new() };

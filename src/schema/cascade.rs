@@ -1,8 +1,8 @@
 //! Why a resource changes, and which other resources it affects.
 
 use super::finding::ChangedBy;
-use super::outcome::Action;
 use json_diff::words;
+use resource_diff::kinds::Action;
 use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;

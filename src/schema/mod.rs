@@ -36,21 +36,21 @@ pub use conclusion::{
 pub use conversation::{CallEnd, ProviderCall, ProviderMethod};
 pub use coverage::Coverage;
 pub use detail::{AlignedElements, CanonicalValues, FindingDetail, TextOp, TextPart};
-pub use finding::{
-    Cause, ChangedBy, Classification, Counts, Evidence, Finding, Group, MovedElement, ReallyChanges,
-    SettledBy, Settlement,
-};
+pub use finding::{ChangedBy, Counts, Evidence, Finding, Group, MovedElement, ReallyChanges, Settlement};
 pub use fix::{AddressMove, FixKind, FixWhen, FixedProperty, MoveDoubt, PropertyForm};
 pub use impact::{DataLoss, Destruction, Ending, HoldsData, Impact, Stake, StakeCaveat};
 pub use input::{Confidence, DetectedFormat, Diagnostic, DiagnosticSubjects, Format, Input};
 pub use json_diff::kinds::{ChangeKind, Dialect, Embedded, Position, Range, Severity, ValueType};
-pub use options::{FactLookup, LimitOptions, LookupFunction, OldIs, Options, Override, ThreeWayPolicy};
+pub use options::{FactLookup, LimitOptions, LookupFunction, Options, Override, ThreeWayPolicy};
 pub use outcome::{
-    Action, Certainty, ChangedProperty, DiffKind, FieldAction, Happens, Outcome, PropertyAction,
-    PropertyDiff, ReplaceOrder, Stated, SuggestedOutcomes, UpdateBody, Verdict,
+    ChangedProperty, DiffKind, FieldAction, Happens, PropertyAction, PropertyDiff, ReplaceOrder, Stated,
+    SuggestedOutcomes, UpdateBody, Verdict,
 };
 pub use reason::{KeyReason, KeyReasonKind, ReasonDetail};
 pub use report::{ActionCounts, Report, Resource, Summary, TemplateForm};
+pub use resource_diff::kinds::{
+    Action, Cause, Certainty, Classification, EqualityKind, Family, OldIs, Outcome, SettledBy,
+};
 pub use row::{
     ContextValue, DiffRow, ElementContext, ElementMove, EnclosingString, RowEffect, RowMark, RowOrigin,
 };
@@ -61,4 +61,4 @@ pub use value::{
     AttributeOrigin, AttributeValue, MaskReason, PathStep, ShownValue, UnlistedKey, UnlistedKeys,
     UnlistedKind, ValueChange, steps,
 };
-pub use words::{EqualityKind, Family, WordDescription};
+pub use words::WordDescription;

@@ -3,9 +3,10 @@
 use super::cascade::CausedBy;
 use super::finding::Counts;
 use super::input::Format;
-use super::outcome::{Action, Happens, Outcome, UpdateBody, Verdict};
+use super::outcome::{Happens, UpdateBody, Verdict};
 use super::stack::Stack;
 use json_diff::words;
+use resource_diff::kinds::{Action, Outcome};
 use serde::{Serialize, Serializer};
 #[cfg(test)]
 use ts_rs::TS;

@@ -1,12 +1,10 @@
 //! The rows of a resource's diff.
 
-use super::{
-    AttributeValue, Cause, Certainty, Classification, Evidence, PredictedVerdict, ReallyChanges, SettledBy,
-    ShownValue,
-};
+use super::{AttributeValue, Evidence, PredictedVerdict, ReallyChanges, ShownValue};
 use json_diff::kinds::{ChangeKind, Embedded};
 use json_diff::path::Path;
 use json_diff::words;
+use resource_diff::kinds::{Cause, Certainty, Classification, SettledBy};
 use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;

@@ -1,7 +1,7 @@
 //! Suggested rules.
 
-use super::outcome::Outcome;
 use json_diff::words;
+use resource_diff::kinds::Outcome;
 use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;

@@ -26,21 +26,22 @@
 use super::addresses::REDACTED;
 use super::texts::SecretTexts;
 use crate::credentials::{CredentialSearch, credentials_in, decoded};
-use crate::diff::compare::reach_into_strings;
-use crate::diff::decide::{PlanMetadata, ResourceDecision, SiteContext, SiteDecision, node_at};
-use crate::model::engine_keys::PROVIDER_CODE;
-use crate::normalize;
-use crate::rules::{EqualityWord, RuleState, Rules, Scope, Term, Word, has_equality};
 use crate::schema::{MaskReason, ShownValue};
 use crate::secret_names::{NameKind, is_value_of_secret};
-use crate::syntax::cursor::Cursor;
-use crate::syntax::yaml::with_spelled_numbers;
+use crate::verdict::{PlanMetadata, ResourceDecision, node_at};
 use json_diff::diff::PathId;
 use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::kinds::ValueType;
 use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::path_set::{Level, PatternSet};
 use json_diff::pulumi_value::{self, Scalar};
+use resource_diff::compare::reach_into_strings;
+use resource_diff::decide::{SiteContext, SiteDecision};
+use resource_diff::engine_keys::PROVIDER_CODE;
+use resource_diff::normalize;
+use resource_diff::rules::{EqualityWord, RuleState, Rules, Scope, Term, Word, has_equality};
+use resource_diff::syntax::cursor::Cursor;
+use resource_diff::syntax::yaml::with_spelled_numbers;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -465,7 +466,7 @@ fn site_kind(context: &SiteContext, root_kind: NameKind) -> NameKind {
 
 /// Records the credentials among the differences of two documents. Searching all of both would take longer than comparing them.
 pub fn add_differing_credentials(texts: &mut SecretTexts, decision: &ResourceDecision) {
-    for (_, context) in decision.contexts(SiteDecision::is_finding) {
+    for (_, context) in decision.sites.contexts(SiteDecision::is_finding) {
         let kind = site_kind(&context, decision.plan_metadata.wrapper_kind);
         for (document, node) in sides(&context).into_iter().flatten() {
             texts.add_credentials(document, node, kind);

@@ -11,11 +11,11 @@
 use super::state::{StateSecret, state_secrets};
 use super::texts::{SecretTexts, readings};
 use crate::credentials::{credentials_in, decoded, is_distinctive};
-use crate::rules::{Rule, Rules};
 use crate::secret_names::{NameKind, is_connection_setting};
-use crate::syntax::cursor::Cursor;
 use json_diff::json::{self, Document, Limits};
 use json_diff::pulumi_value;
+use resource_diff::rules::{Rule, Rules};
+use resource_diff::syntax::cursor::Cursor;
 use std::cell::LazyCell;
 use std::rc::Rc;
 

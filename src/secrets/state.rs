@@ -5,10 +5,10 @@
 
 use crate::providers::quirks::UNMARKED_SECRETS;
 use crate::secret_names::mentions_password;
-use crate::syntax::cursor::Cursor;
 use crate::tools::pulumi::secret_outputs::marked_outputs;
 use json_diff::json::{self, Document, Needles, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
+use resource_diff::syntax::cursor::Cursor;
 
 const TYPE_KEY: &str = "\"type\"";
 const SECRET_KEY: &str = "\"secret\"";

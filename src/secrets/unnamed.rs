@@ -11,13 +11,13 @@
 
 use super::masking::redacts;
 use crate::model::UNNAMED;
-use crate::normalize;
 use crate::providers::facts::TypeFacts;
 use crate::providers::quirks::UNMARKED_SECRETS;
-use crate::rules::Rules;
 use crate::secret_names::{NameKind, is_value_of_secret};
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
+use resource_diff::normalize;
+use resource_diff::rules::Rules;
 use std::collections::BTreeSet;
 
 /// The patterns of the values that are or may be secret, although an unnamed parent conceals that.

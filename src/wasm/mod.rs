@@ -10,10 +10,10 @@ mod templates;
 
 use crate::api::{self, rule_sets};
 use crate::diagnostics::diagnostics;
+use crate::parsing;
 use crate::report::ExtraInputs;
-use crate::rules;
+use crate::rule_edits;
 use crate::schema::{FactLookup, Family, Input, Options, UnlistedKind};
-use crate::syntax;
 use buffers::{optional, take};
 use js_sys::{Function, Object, Reflect, Uint8Array};
 use json_diff::json::Limits;
@@ -456,32 +456,32 @@ pub fn read_rules(texts: Vec<u32>, format: Option<String>) -> Answer {
 /// Lists a rule set's rules by type; null for invalid input.
 #[wasm_bindgen(js_name = rulesIn)]
 pub fn rules_in(rules: u32) -> Answer {
-    to_js(&rules::written_rules(take(rules)))
+    to_js(&rule_edits::written_rules(take(rules)))
 }
 
 /// Converts a document in any supported encoding and syntax. Returns `{Ok: json}` or `{Err: diagnostics}`.
 #[wasm_bindgen(js_name = toJson)]
 pub fn to_json(text: u32) -> Answer {
-    let result = syntax::read(take(text), Limits::default())
+    let result = parsing::read(take(text), Limits::default())
         .map(|document| String::from_utf8_lossy(document.bytes(document.root())).into_owned())
         .map_err(|failure| diagnostics(vec![failure.problem], Input::Rules, &failure.source));
     to_js(&result)
 }
 
-/// See [`rules::with_words`].
+/// See [`rule_edits::with_words`].
 #[wasm_bindgen(js_name = withWords)]
 #[expect(clippy::needless_pass_by_value, reason = "the boundary passes owned values")]
 pub fn with_words(rules: u32, rule: u32, families: Vec<String>) -> Option<String> {
     let is_named = |family: &&Family| families.iter().any(|name| name == family.as_str());
     let families: Vec<Family> = Family::ALL.iter().filter(is_named).copied().collect();
-    rules::with_words(take(rules), take(rule), &families)
+    rule_edits::with_words(take(rules), take(rule), &families)
 }
 
-/// See [`rules::merged`]. Returns `{Ok: text}` or `{Err: index}`.
+/// See [`rule_edits::merged`]. Returns `{Ok: text}` or `{Err: index}`.
 #[wasm_bindgen(js_name = mergeRules)]
 pub fn merge_rules(rules: u32, others: Vec<u32>, types: Option<Vec<String>>) -> Answer {
     let others = others.into_iter().map(take).collect();
-    to_js(&rules::merged(take(rules), others, types.map(BTreeSet::from_iter).as_ref()))
+    to_js(&rule_edits::merged(take(rules), others, types.map(BTreeSet::from_iter).as_ref()))
 }
 
 /// Takes the auxiliary inputs, in the facade's order.

@@ -33,7 +33,7 @@ fn generated_files_are_up_to_date() {
 /// The catalogue as data of the npm package.
 fn typescript() -> String {
     let mut text = String::from(
-        "// Generated from src/rules/catalogue.rs by `npm run update`. Do not edit.\n\n\
+        "// Generated from crates/resource-diff/src/rules/catalogue.rs by `npm run update`. Do not edit.\n\n\
          import type { WordDescription } from \"./types.js\";\n\n\
          /** All rule keywords, in display order. */\n\
          export const CATALOGUE: readonly WordDescription[] = [\n",
@@ -146,7 +146,7 @@ const EXAMPLE: &str = r#"```jsonc
 "#;
 
 const INTRODUCTION: &str = "\
-<!-- Generated from src/rules/catalogue.rs by `npm run update`. Do not edit. -->
+<!-- Generated from crates/resource-diff/src/rules/catalogue.rs by `npm run update`. Do not edit. -->
 
 # Rule reference
 
@@ -280,7 +280,7 @@ fn cells(word: &WordDescription) -> Vec<String> {
 }
 
 const DIAGNOSTICS_INTRODUCTION: &str = "\
-<!-- Generated from json-diff/src/diagnostic.rs by `npm run update`. Do not edit. -->
+<!-- Generated from crates/json-diff/src/diagnostic.rs by `npm run update`. Do not edit. -->
 
 # Diagnostics
 
@@ -293,7 +293,7 @@ In scripts, test the code: messages can change. For those that stop a gate, [exi
 
 /// A table of the codes, with the documentation comment of each.
 fn diagnostics() -> String {
-    let source = fs::read_to_string("json-diff/src/diagnostic.rs").unwrap();
+    let source = fs::read_to_string("crates/json-diff/src/diagnostic.rs").unwrap();
     let (_, declarations) = source.split_once("\ncodes! {\n").unwrap();
 
     let mut rows = Vec::new();

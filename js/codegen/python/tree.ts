@@ -1,4 +1,4 @@
-// Python templates that walk two values along a tree of rules, as src/compare and src/diff/decide/effect.rs do.
+// Python templates that walk two values along a tree of rules, as crates/resource-diff does.
 //
 // Functions must not be mutually recursive: Pulumi serializes a provider with dill, which cannot follow such cycles.
 

@@ -1,4 +1,4 @@
-// TypeScript templates that walk two values along a tree of rules, as src/compare and src/diff/decide/effect.rs do.
+// TypeScript templates that walk two values along a tree of rules, as crates/resource-diff does.
 //
 // The rules are built by a function, because Pulumi cannot serialize the maps that some keywords capture.
 

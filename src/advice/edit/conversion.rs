@@ -10,14 +10,14 @@
 use super::{Restoration, inner_value};
 use crate::advice::attributes::{ChangedAttributes, Selection};
 use crate::advice::situation::{ConvertedValue, Edit, StringDifference, TypeConversion, ValueSource};
-use crate::diff::decide::Documents;
-use crate::diff::equivalence::is_lossless_mismatch;
 use crate::model::address::{module_of, without_instances};
 use crate::model::{ConfigSyntax, ResourceChange};
 use crate::plan::CausalAttribute;
 use crate::schema::{Cause, ChangedBy, DiffRow, ReallyChanges};
+use crate::verdict::Documents;
 use json_diff::json::Document;
 use json_diff::path::Path;
+use resource_diff::mismatch::is_lossless_mismatch;
 
 /// Builds the conversion of the selected scalars, also inside a JSON string. `None` unless it restores all of
 /// them exactly.

@@ -5,10 +5,10 @@ use crate::model::{ATTRIBUTES, ResourceChange, Truth};
 use crate::plan::{KnownValue, is_derived};
 use crate::providers::assets::is_asset_hash;
 use crate::report::ReviewedResource;
-use crate::syntax::embedded::holds_json;
 use json_diff::json::NodeKind;
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
+use resource_diff::syntax::embedded::holds_json;
 
 /// The longest value to copy into a snippet, in bytes.
 const MAX_VALUE_LENGTH: usize = 10_000;

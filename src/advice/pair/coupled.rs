@@ -1,9 +1,9 @@
 //! Finds the changes that must be reverted with others, because a resource is invalid if only one of them is.
 
-use crate::diff::decide::Documents;
 use crate::model::ATTRIBUTES;
 use crate::providers::facts::AppliedFacts;
 use crate::providers::quirks::{fold_name, is_plural_of};
+use crate::verdict::Documents;
 use json_diff::json::quoted;
 use json_diff::path::{Path, Step};
 use std::collections::BTreeSet;

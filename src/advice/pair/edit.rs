@@ -1,10 +1,10 @@
 //! One edit of the new document, and how much of it a report may show.
 
 use crate::conclusion::PairDifferences;
-use crate::diff::decide::SiteContext;
-use crate::rules::Scope;
 use crate::schema::PairEdit;
 use json_diff::path::Path;
+use resource_diff::decide::SiteContext;
+use resource_diff::rules::Scope;
 
 /// The longest value that a report quotes.
 const MAX_VALUE_BYTES: usize = 2_000;

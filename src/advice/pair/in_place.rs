@@ -9,11 +9,11 @@
 //! An added key takes the place of a removed one, or else goes first. Aliases and merge keys can make the result wrong, so the
 //! caller reads it again.
 
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::edit::edited;
 use json_diff::json::{Document, Source, quoted};
 use json_diff::path::{Path, Step};
 use json_diff::sort::Order;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Bound, Range};
 

@@ -2,11 +2,11 @@
 
 use super::edit::is_masked;
 use crate::conclusion::{PairDifference, PairDifferences};
-use crate::diff::decide::SiteContext;
 use crate::providers::facts::Mistyped;
 use crate::schema::{Cause, Classification, ReallyChanges, ValueType};
-use crate::syntax::cursor::Cursor;
 use json_diff::pulumi_value;
+use resource_diff::decide::SiteContext;
+use resource_diff::syntax::cursor::Cursor;
 
 /// From 2^53 on, different integers round to the same double.
 const MAX_EXACT_INTEGER: f64 = 9_007_199_254_740_992.0;

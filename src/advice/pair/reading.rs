@@ -16,9 +16,9 @@ use crate::schema::{
     Action, Cause, ChangeKind, DiffReading, DiffReadingKind, KeyReason, KeyReasonKind, ReallyChanges,
 };
 use crate::secret_names::is_variable_value;
-use crate::syntax::cursor::Cursor;
 use json_diff::json::NodeKind;
 use json_diff::path::{Path, Step};
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeSet;
 
 const MIN_HASH_LENGTH: usize = 32;

@@ -6,19 +6,19 @@ use super::noise::is_noise;
 use crate::advice::attributes::is_masked_by_service;
 use crate::advice::edit::holds_stored_digest;
 use crate::conclusion::{PairDifference, PairDifferences, WholeValue, gains_reference, is_new_revision};
-use crate::diff::decide::SiteContext;
 use crate::input::excerpt::Excerpt;
 use crate::input::objects::StreamPart;
-use crate::rules::Scope;
 use crate::schema::{
     Action, Cause, ChangeKind, Classification, DiffRow, FixWhen, PairEdit, PairEditKind, ValueType,
 };
-use crate::syntax::cursor::Cursor;
-use crate::syntax::yaml::is_alias;
 use indexmap::IndexMap;
 use json_diff::json::quoted;
 use json_diff::path::Path;
 use json_diff::pulumi_value;
+use resource_diff::decide::SiteContext;
+use resource_diff::rules::Scope;
+use resource_diff::syntax::cursor::Cursor;
+use resource_diff::syntax::yaml::is_alias;
 
 /// A value that is edited as a whole, and the differences in it.
 pub struct EditedValue<'d, 'r> {
@@ -251,7 +251,7 @@ impl EditedValue<'_, '_> {
         let SiteContext { documents, new, .. } = self.context;
         self.forces()
             && new.is_some_and(|new| documents.new.raw(new) == r#""""#)
-            && self.context.has_scope_from_facts()
+            && self.context.has_fallback_scope()
             && self.context.resolved().scope(Scope::Computed).is_some()
     }
 

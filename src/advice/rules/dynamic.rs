@@ -15,12 +15,12 @@ use crate::advice::attributes::{ChangedAttributes, editable};
 use crate::advice::edit::{conversion, restore};
 use crate::advice::situation::{Advice, Situation};
 use crate::advice::subject::{Subject, properties_at};
-use crate::model::engine_keys::PROVIDER_CODE;
 use crate::plan::{CausalAttribute, Diagnosis, InputChange};
 use crate::report::AssessedDifference;
 use crate::schema::{Cause, Classification, FixedProperty, OldIs};
 use json_diff::path::Step;
 use json_diff::pulumi_value::type_of;
+use resource_diff::engine_keys::PROVIDER_CODE;
 
 /// Why `diff` finds a difference that nobody made.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -2,11 +2,11 @@
 
 use crate::advice::situation::{Advice, Situation};
 use crate::advice::subject::{Subject, properties_at};
-use crate::diff::decide::SiteDecision;
 use crate::model::Truth;
 use crate::plan::is_regenerated_name;
 use crate::schema::{Action, Event};
 use json_diff::path::{Path, Step};
+use resource_diff::decide::SiteDecision;
 
 /// A version is deleted, and the stack creates its successor.
 pub fn new_version(subject: &Subject) -> Option<Advice> {
@@ -84,7 +84,7 @@ pub fn awaits_update(subject: &Subject) -> Option<Advice> {
 fn forced(subject: &Subject, situation: Situation) -> Advice {
     let mut advice = subject.advice(situation);
     let Some(reviewed) = subject.reviewed() else { return advice };
-    advice.remaining = reviewed.decision().properties(SiteDecision::is_real);
+    advice.remaining = reviewed.decision().sites.properties(SiteDecision::is_real);
     advice.remaining.retain(|name| {
         let path = Path(vec![Step::Key(name.clone())]);
         let is_empty = reviewed.documents.sides().iter().all(|side| side.is_zero(&path) == Truth::Yes);

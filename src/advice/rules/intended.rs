@@ -9,8 +9,8 @@ use crate::plan::{CausalAttribute, Diagnosis, Values, is_named_by_program};
 use crate::providers::quirks::AttributeFact;
 use crate::providers::routine::RoutineType;
 use crate::schema::{ReallyChanges, ReplaceOrder};
-use crate::syntax::cursor::Cursor;
 use json_diff::path::Path;
+use resource_diff::syntax::cursor::Cursor;
 
 /// The input marks no attribute as forcing. A fragment may have left out the marked line, so its other lines prove nothing.
 pub fn unmarked_cause(subject: &Subject, lead: Option<&Advice>) -> Option<Advice> {

@@ -3,10 +3,10 @@
 use crate::advice::situation::{Advice, Situation};
 use crate::advice::subject::{Subject, properties_at};
 use crate::model::ConfigSyntax;
-use crate::model::engine_keys::PROVIDER_CODE;
 use crate::plan::respelled_keys;
 use crate::schema::{AddressMove, Grade};
 use json_diff::path::Path;
+use resource_diff::engine_keys::PROVIDER_CODE;
 
 /// Each added key is a removed one in another spelling.
 pub fn respelled(subject: &Subject) -> Option<Advice> {

@@ -5,7 +5,7 @@ use crate::advice::situation::{Advice, Situation};
 use crate::model::{ResourceSide, Truth};
 use crate::plan::Diagnosis;
 use crate::schema::FixedProperty;
-use crate::syntax::cursor::Cursor;
+use resource_diff::syntax::cursor::Cursor;
 
 /// One attribute loses the very value that another gains. Restoring either would declare the object as something that it is not.
 pub fn moved_value(changed: &ChangedAttributes) -> Option<Advice> {

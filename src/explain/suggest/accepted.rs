@@ -2,13 +2,13 @@
 //!
 //! A rule suggested for one list element also applies to the others.
 
-use crate::diff::decide::SiteContext;
-use crate::rules::Term;
 use crate::schema::Grade;
 use json_diff::json::NodeKind;
 use json_diff::kinds::ChangeKind;
 use json_diff::path::{Path, Step};
 use json_diff::path_set::Patterns;
+use resource_diff::decide::SiteContext;
+use resource_diff::rules::Term;
 
 /// The keywords suggested so far, by rule pattern.
 #[derive(Default)]

@@ -24,15 +24,16 @@
 //! resolve the same difference, or it will not be suggested. Fitting alone never makes a suggestion: each is verified by a
 //! comparison.
 
-use crate::diff::decide::{NewIs, PlanMetadata, SiteContext};
-use crate::diff::equivalence::is_lossless_number;
-use crate::normalize::{self, NormalValue};
-use crate::rules::{EqualityWord, Scope, Term, Word};
 use crate::schema::{Grade, OldIs};
+use crate::verdict::{NewIs, PlanMetadata};
 use json_diff::diff::Side;
 use json_diff::json::{Decimal, Document, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, ValueType};
 use json_diff::pulumi_value::{self, Scalar};
+use resource_diff::decide::SiteContext;
+use resource_diff::mismatch::is_lossless_number;
+use resource_diff::normalize::{self, NormalValue};
+use resource_diff::rules::{EqualityWord, Scope, Term, Word};
 use std::borrow::Cow;
 use std::sync::LazyLock;
 

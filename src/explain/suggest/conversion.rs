@@ -2,14 +2,14 @@
 //!
 //! The edit is real. Once it is applied, however, the service returns `"7200"`, and the key differs again.
 
-use crate::diff::decide::SiteContext;
-use crate::diff::equivalence::is_lossless_number;
-use crate::normalize::{self, NormalValue};
 use crate::providers::quirks::fold_name;
-use crate::rules::EqualityWord;
 use json_diff::diff::Side;
 use json_diff::json::Decimal;
 use json_diff::pulumi_value::Scalar;
+use resource_diff::decide::SiteContext;
+use resource_diff::mismatch::is_lossless_number;
+use resource_diff::normalize::{self, NormalValue};
+use resource_diff::rules::EqualityWord;
 
 const NOT_A_VERSION: &str = "the value is parsed as a number, and is not a version";
 

@@ -1,12 +1,13 @@
 //! Suggestions that only the user can confirm.
 
-use crate::diff::decide::{NewIs, PlanMetadata, SiteContext};
 use crate::explain::cause;
-use crate::rules::{EqualityWord, Scope, Term, Word};
 use crate::schema::{Cause, Classification};
+use crate::verdict::{NewIs, PlanMetadata};
 use json_diff::kinds::{ChangeKind, Dialect, ValueType};
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
+use resource_diff::decide::SiteContext;
+use resource_diff::rules::{EqualityWord, Scope, Term, Word};
 
 /// A rule that only the user can confirm.
 pub struct Question {

@@ -1,11 +1,11 @@
 //! Finds the member by which a scalar may refer to an object, as `"c0ffee"` does to `{"sha": "c0ffee", "url": "…"}`.
 
 use super::arguments::names_as_written;
-use crate::diff::decide::SiteContext;
 use crate::providers::quirks::fold_name;
-use crate::rules::{EqualityWord, Term, Word};
-use crate::syntax::cursor::Cursor;
 use json_diff::json::NodeKind;
+use resource_diff::decide::SiteContext;
+use resource_diff::rules::{EqualityWord, Term, Word};
+use resource_diff::syntax::cursor::Cursor;
 
 pub const REF_CONDITION: &str = "the cloud API uses only the object's ID";
 const MEMBER_CONDITION: &str = "the equal member identifies the object, and the cloud API uses no other";

@@ -1,12 +1,12 @@
 //! Collects the differences that remain after suggestions are applied.
 
-use crate::diff::compare::Differences;
-use crate::diff::decide::SiteContext;
 use crate::explain::explainer::Explainer;
 use crate::explain::explanation::{Explanation, NestedDiff, RemainingDifference};
 use crate::explain::quoted::value_names;
 use crate::schema::{Classification, Grade};
 use json_diff::diff::PathId;
+use resource_diff::compare::Differences;
+use resource_diff::decide::SiteContext;
 
 impl Explainer<'_> {
     /// The differences left after accepting suggestions up to a grade.

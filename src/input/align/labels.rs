@@ -5,10 +5,10 @@
 
 use super::{AlignedPair, NEW, OLD};
 use crate::input::sides::REQUEST_KEYS;
-use crate::rules::Rules;
 use crate::schema::Options;
-use crate::syntax::cursor::Cursor;
 use json_diff::path::{Path, PathSyntax, Step};
+use resource_diff::rules::Rules;
+use resource_diff::syntax::cursor::Cursor;
 use std::ops::Range;
 
 /// The range of the object under `label`, if the document has nothing else.

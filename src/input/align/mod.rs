@@ -10,16 +10,16 @@ mod wrappers;
 
 use crate::diagnostics::after_edit;
 use crate::providers::facts::{AppliedFacts, StatedType, stated_type};
-use crate::rules::Rules;
 use crate::schema::{FactLookup, Input};
 use crate::secret_names::NameKind;
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::edit::edited;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, Limits, Origin, Source};
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
 use json_diff::sort::Order;
+use resource_diff::rules::Rules;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::rc::Rc;

@@ -6,11 +6,11 @@
 use super::{AlignedPair, JsonEdit, NEW, OLD};
 use crate::providers::facts::TypeFacts;
 use crate::providers::quirks::fold_name;
-use crate::syntax::cursor::Cursor;
 use json_diff::diagnostic::Code;
 use json_diff::json::NodeKind;
 use json_diff::path::{Path, Step};
 use json_diff::sort::{Gather, Order};
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::ops::Range;
 

@@ -3,12 +3,12 @@
 use super::{AlignedPair, JsonEdit, NEW, OLD};
 use crate::providers::facts::{AppliedFacts, Attribute, Trait, values_at};
 use crate::providers::quirks::fold_name;
-use crate::rules::Rules;
-use crate::syntax::cursor::Cursor;
 use indexmap::IndexMap;
 use json_diff::diagnostic::Code;
 use json_diff::json::{NodeKind, quoted};
 use json_diff::path::{Path, Step};
+use resource_diff::rules::Rules;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::{BTreeMap, BTreeSet};
 
 impl AlignedPair {

@@ -1,9 +1,9 @@
 //! The API server stores a Secret's `stringData` in `data`, as Base64. This moves each old key to the field that the new document uses.
 
 use super::{AlignedPair, JsonEdit, OLD};
-use crate::normalize::{base64_decoded, base64_encoded};
-use crate::syntax::cursor::Cursor;
 use json_diff::json::quoted;
+use resource_diff::normalize::{base64_decoded, base64_encoded};
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeMap;
 
 const DATA: &str = "data";

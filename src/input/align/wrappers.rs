@@ -4,8 +4,8 @@ use super::nested::{is_tainted, wraps};
 use super::{AlignedPair, NEW, OLD};
 use crate::providers::facts::{AppliedFacts, StatedType, Trait, TypeFacts, of_wrapper, table_key};
 use crate::providers::quirks::fold_name;
-use crate::syntax::cursor::Cursor;
 use json_diff::path::{Path, Step};
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeSet;
 
 /// Where an Azure resource and a Databricks job keep most attributes. Their CLIs and providers also use a flat form.

@@ -2,10 +2,10 @@
 
 use super::detect;
 use crate::schema::Format;
-use crate::syntax::cursor::{Cursor, documents};
 use crate::tools::common::reader::{DocumentUnit, Hint, PlanReader};
 use json_diff::diagnostic::Span;
 use json_diff::json::{Document, NodeKind, Source};
+use resource_diff::syntax::cursor::{Cursor, documents};
 
 const MAX_WRAPPER_DEPTH: usize = 4;
 

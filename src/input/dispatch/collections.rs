@@ -2,12 +2,12 @@
 
 use super::detect::is_plan;
 use crate::model::Plan;
-use crate::syntax::cursor::Cursor;
 use crate::tools::pulumi::stack_export::{self, deployment};
 use crate::tools::terraform::state_diff::{compare_states, may_be_state};
 use crate::tools::terraform::state_file::is_state;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, Limits};
+use resource_diff::syntax::cursor::Cursor;
 
 /// Compares two Pulumi stack exports or two Terraform states. Returns `None` for any other input.
 pub fn exports(old: Vec<u8>, new: Vec<u8>, limits: Limits) -> Option<Plan> {

@@ -1,10 +1,10 @@
 //! Looks up documents and text in the reader registry.
 
-use crate::syntax::cursor::Cursor;
 use crate::tools::TOOLS;
 use crate::tools::common::reader::{DocumentUnit, Hint, PlanReader};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, NodeKind};
+use resource_diff::syntax::cursor::Cursor;
 
 /// Returns the reader for a document. A list has the format of its first recognized element.
 pub fn reader(document: Cursor) -> Option<&'static PlanReader> {

@@ -24,7 +24,6 @@ pub use yaml_documents::{are_yaml_documents, are_yaml_documents_to_show};
 use super::excerpt::{outranks_plan_fragment, outside_hunks};
 use crate::model::{ComparedSides, Plan, Segment, ToolProfile};
 use crate::schema::{Confidence, DetectedFormat, Format, Severity};
-use crate::syntax::cursor::{Cursor, documents};
 use crate::tools::TOOLS;
 use crate::tools::common::builder::PlanBuilder;
 use crate::tools::common::copied;
@@ -38,6 +37,7 @@ use choose::{ChosenPlan, OtherDocument, choose, first_hint, has_plan, unwrap_pla
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, Limits, NodeKind, ParseFailure, Source};
 use plain_json::is_plain_json;
+use resource_diff::syntax::cursor::{Cursor, documents};
 use search::TextSearch;
 use text::extract_documents;
 

@@ -3,7 +3,7 @@
 //! JSON has no type information, so struct fields and map keys are treated alike. Lists are positional unless
 //! `keyed`, and properties are readable unless `write-only`.
 
-use crate::syntax;
+use crate::parsing;
 use crate::tools::common::rule_builder::{RuleFileReader, RuleSetBuilder};
 use crate::tools::{databricks, pulumi, terraform};
 use json_diff::diagnostic::{Code, Problem};
@@ -44,7 +44,7 @@ pub fn read_rules(texts: Vec<Vec<u8>>, file: Option<RuleFileFormat>) -> (String,
     let mut files = Vec::new();
     for (index, text) in texts.into_iter().enumerate() {
         let is_generated = index > 0;
-        files.push(match syntax::read(text, Limits::default()) {
+        files.push(match parsing::read(text, Limits::default()) {
             Ok(document) => add_rules(&mut rules, &document, file, is_generated),
             Err(ParseFailure { source, problem, .. }) => ReadFile { source, problems: vec![problem] },
         });

@@ -4,7 +4,6 @@ use super::choose::{choose, unwrap_plans};
 use super::unread;
 use crate::model::ResourceChange;
 use crate::schema::{Confidence, FactLookup};
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::cloud_build::unfinished_parallel_step;
 use crate::tools::common::extract::{self, ExtractedDocuments};
 use crate::tools::common::log::Prefix;
@@ -15,6 +14,7 @@ use crate::tools::terraform::progress;
 use crate::tools::{TOOLS, sst};
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::Limits;
+use resource_diff::syntax::cursor::Cursor;
 
 #[derive(Clone, Copy, Default)]
 pub struct ReadOptions<'o> {

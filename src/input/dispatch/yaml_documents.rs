@@ -10,14 +10,16 @@
 use super::choose::{choose, unwrap_plans};
 use super::plain_json::is_plain_json;
 use super::text::{extract_documents, readers, streams_of};
+use crate::parsing;
 use crate::schema::{Confidence, Format};
-use crate::syntax::{self, cursor::Cursor};
 use crate::tools::TOOLS;
 use crate::tools::common::copied;
 use crate::tools::common::decode::{DecodedInput, decode};
 use crate::tools::kubernetes::{has_only_manifests, is_stream};
 use crate::tools::terraform::{formats::HCL, has_own_notation, lone_change};
 use json_diff::json::{Limits, NodeKind};
+use resource_diff::syntax::cursor::Cursor;
+use resource_diff::syntax::embedded;
 
 /// Whether all inputs are valid mappings, or streams or lists of them, without any tool's output. JSON counts only beside YAML.
 pub fn are_yaml_documents(inputs: Vec<Vec<u8>>) -> bool {
@@ -40,7 +42,7 @@ fn are_documents(inputs: Vec<Vec<u8>>, searches_streams: bool) -> bool {
     // Parse as YAML before searching for tool output: parsing rules out nearly every plan within a few lines.
     let (mut has_stream, mut are_manifests) = (false, true);
     for input in &inputs {
-        let Ok(document) = syntax::read(input.text.as_str().into(), Limits::default()) else { return false };
+        let Ok(document) = parsing::read(input.text.as_str().into(), Limits::default()) else { return false };
         let root = Cursor::root(&document);
         if !has_only_mappings(root) {
             return false;
@@ -55,7 +57,7 @@ fn are_documents(inputs: Vec<Vec<u8>>, searches_streams: bool) -> bool {
 
 fn starts_as_yaml(text: &str) -> bool {
     let text = text.trim_start_matches('\u{feff}');
-    !syntax::embedded::holds_json(text) && syntax::is_yaml(syntax::without_fence(text))
+    !embedded::holds_json(text) && parsing::is_yaml(parsing::without_fence(text))
 }
 
 fn has_only_mappings(root: Cursor) -> bool {

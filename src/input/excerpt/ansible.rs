@@ -10,8 +10,8 @@ use super::loose::read_abbreviated;
 use super::omissions::mark_omitted;
 use super::pair::{Excerpt, ExcerptPair, edited_source, note};
 use super::secrets::paths_in_partial;
+use crate::parsing::literal::tokens;
 use crate::schema::Input;
-use crate::syntax::literal::tokens;
 use json_diff::json::{Limits, Source};
 use std::ops::Range;
 

@@ -12,13 +12,13 @@
 use super::omissions::{has_dots, mark_omitted};
 use super::pair::{Excerpt, ExcerptPair, edited_source, note};
 use super::secrets::paths_in_partial;
+use crate::parsing::literal::tokens;
+use crate::parsing::{self, is_yaml};
 use crate::schema::Input;
-use crate::syntax::cursor::Cursor;
-use crate::syntax::literal::tokens;
-use crate::syntax::{self, is_yaml};
 use crate::tools::common::edit::{TextEdit, lines};
 use json_diff::diagnostic::Code;
 use json_diff::json::{self, Document, Limits, NodeKind, ParseFailure, Source};
+use resource_diff::syntax::cursor::Cursor;
 use std::ops::Range;
 
 const WITHOUT_BRACES: &str = "read as members of an object, which may have others";
@@ -120,7 +120,7 @@ fn leading_dots(text: &str) -> Option<(Range<usize>, String)> {
 
 fn without_fence(source: &Source) -> Source {
     let whole = source.whole();
-    let content = syntax::fenced_range(source.slice(whole));
+    let content = parsing::fenced_range(source.slice(whole));
     let [start, end] = [content.start, content.end].map(|offset| whole.start as usize + offset);
     edited_source(source, &[(0..start, ""), (end..source.text().len(), "")])
 }
@@ -135,7 +135,7 @@ fn ellipsis_edits(text: &str) -> Vec<TextEdit> {
 }
 
 fn read_object(source: &Source, limits: Limits) -> Option<Document> {
-    syntax::read_source(source, limits).ok().filter(|document| Cursor::root(document).is_container())
+    parsing::read_source(source, limits).ok().filter(|document| Cursor::root(document).is_container())
 }
 
 /// Decodes a document that is one string of JSON.

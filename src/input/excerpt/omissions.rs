@@ -3,14 +3,14 @@
 //! Against `{"name": "a", "size": 5}`, `{"name": "a", ...}` becomes `{"size": OMITTED, "name": "a"}`.
 
 use super::pair::edited_source;
-use crate::syntax::cursor::Cursor;
-use crate::syntax::literal::tokens;
-use crate::syntax::{self, ELLIPSIS_KEY};
+use crate::parsing::literal::tokens;
+use crate::parsing::{self, ELLIPSIS_KEY};
 use crate::tools::common::edit::TextEdit;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, Limits, NodeKind, quoted};
 use json_diff::pulumi_value::{self, OMITTED};
 use json_diff::sort::{Gather, Order};
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -34,7 +34,7 @@ pub fn has_dots(document: &Document) -> bool {
 
 /// Whether `...` stands for members or elements.
 fn has_ellipsis(document: &Document) -> bool {
-    syntax::has_omissions(document)
+    parsing::has_omissions(document)
         && document.descendants(document.root()).any(|node| is_abbreviated(Cursor::at(document, node)))
 }
 

@@ -5,10 +5,10 @@
 use super::omissions::is_omitted;
 use crate::credentials::{SecretEvidence, decoded, generated_words};
 use crate::secret_names::{NameKind, is_name_of_value, is_secret_data, is_variable_value};
-use crate::syntax::cursor::Cursor;
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step, is_hidden_parent};
 use json_diff::pulumi_value::OMITTED;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 

@@ -31,10 +31,7 @@ use super::grouping::grouping_keys;
 use super::other_values::may_be_rewritten;
 use super::reassess::{is_generated, mark_moved_values, shared_doubt};
 use super::weak_evidence::{drop_unproven_changes, drop_weak_causes, is_replaced_by_option};
-use crate::diff::decide::limits;
-use crate::diff::equivalence::is_lossless_mismatch;
 use crate::explain::Assessment;
-use crate::model::engine_keys::PROVIDER_CODE;
 use crate::model::{ATTRIBUTES, ChangeValues, Dependency, ResourceChange, Section, SideSpans};
 use crate::plan::ReviewedPlan;
 use crate::plan::graph::fixpoint::PlanInputs;
@@ -43,10 +40,13 @@ use crate::plan::values::computed::is_computed;
 use crate::plan::values::known::{KnownValue, Values, identities_in};
 use crate::report::{AssessedDifference, FindingFilter, ReviewedResource};
 use crate::schema::{Action, Cause, ChangeKind, Classification, Finding, Group, GroupingKeys, ReallyChanges};
+use crate::verdict::limits;
 use json_diff::json::Document;
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
 use json_diff::sort::Gather;
+use resource_diff::engine_keys::PROVIDER_CODE;
+use resource_diff::mismatch::is_lossless_mismatch;
 use std::collections::BTreeMap;
 use std::ops::Deref;
 
@@ -187,7 +187,7 @@ impl ReviewedPlan {
                 reads_latest: difference.class == Classification::Unknown && has_public_parameter,
                 may_be_unedited: false,
                 is_masked: difference.site.is_none_or(|site| {
-                    reviewed.explained.masking.reason(&reviewed.decision().context(site)).is_some()
+                    reviewed.explained.masking.reason(&reviewed.decision().sites.context(site)).is_some()
                 }),
                 input: prior_inputs.as_ref().map_or(InputChange::Edited, |prior| {
                     input_change(prior, &documents.new, &difference.path)

@@ -8,9 +8,9 @@ use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
 use crate::plan::renames::{MatchedChange, Matching};
 use crate::schema::{Action, Because, ChangedBy, Classification, Event, Grade, LinkKind, ReallyChanges};
-use crate::syntax::cursor::Cursor;
 use json_diff::path::{Path, Step};
 use json_diff::sort::{Gather, Order};
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeSet;
 
 /// The maximum causes listed per resource.

@@ -2,15 +2,15 @@
 
 use super::analyzed::Diagnosis;
 use super::generated_names::{differ_in_suffix, differ_in_timestamp};
-use crate::model::engine_keys::DEFAULTS;
 use crate::model::{ATTRIBUTES, ResourceChange, ResourceSide, Truth, WrittenResource};
 use crate::plan::values::known::KnownValue;
 use crate::providers::quirks::{AttributeFact, ResourceKnowledge, attribute_names};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Action, Cause, ChangeKind, Classification, ReallyChanges};
-use crate::syntax::cursor::Cursor;
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
+use resource_diff::engine_keys::DEFAULTS;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeSet;
 
 pub struct Diagnoser<'p> {

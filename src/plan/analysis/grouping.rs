@@ -1,15 +1,15 @@
 //! Keys that let a report group similar changes without building their findings.
 
-use crate::diff::decide::SiteContext;
 use crate::model::ResourceChange;
 use crate::plan::values::computed::is_computed_block;
 use crate::plan::values::digest::digest;
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Classification, GroupingKeys, ValueSketch};
 use crate::secrets::Masking;
-use crate::syntax::cursor::Cursor;
 use json_diff::diff::PathId;
 use json_diff::path::Step;
+use resource_diff::decide::SiteContext;
+use resource_diff::syntax::cursor::Cursor;
 use sha2::{Digest, Sha256};
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
@@ -42,13 +42,13 @@ pub fn grouping_keys(
             // element whole, with its computed members. So hash the old value too.
             let is_in_list = difference.path.0.iter().any(|step| matches!(step, Step::Index(_)));
             if is_in_list && mispaired_lists.iter().any(|list| list.contains(&difference.path)) {
-                let context = decision.context(difference.site?);
+                let context = decision.sites.context(difference.site?);
                 values.update(context.old.map_or(&[][..], |node| context.documents.old.bytes(node)));
             }
             continue;
         }
 
-        let context = decision.context(difference.site?);
+        let context = decision.sites.context(difference.site?);
         if difference.class != Classification::Unknown {
             sketches.push(sketch(reviewed, difference, &context));
         }
@@ -61,7 +61,7 @@ pub fn grouping_keys(
             shape.push('?');
         }
 
-        let is_container = decision.differences.are_containers(context.site.path);
+        let is_container = decision.sites.differences.are_containers(context.site.path);
         for (document, node) in [(context.documents.old, context.old), (context.documents.new, context.new)] {
             let value = node.map_or(&[][..], |node| document.bytes(node));
             values.update(value);

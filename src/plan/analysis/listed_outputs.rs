@@ -10,8 +10,8 @@ use crate::model::ResourceChange;
 use crate::providers::facts::{ConditionResult, TypeFacts, conditional_paths};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{ChangeKind, Classification};
-use crate::syntax::cursor::Cursor;
 use json_diff::pulumi_value::MASK;
+use resource_diff::syntax::cursor::Cursor;
 
 pub fn drop_listed_outputs(
     change: &ResourceChange,

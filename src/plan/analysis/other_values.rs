@@ -9,9 +9,9 @@
 //! ```
 
 use super::analyzed::{CausalAttribute, Diagnosis, InputChange};
-use crate::diff::decide::Documents;
 use crate::model::ResourceChange;
 use crate::schema::{Action, ChangeKind, Classification};
+use crate::verdict::Documents;
 use json_diff::pulumi_value::Scalar;
 
 /// Whether a diagnosed cause may be the service's rewrite of an unchanged input, although no rule need fit.

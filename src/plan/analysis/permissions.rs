@@ -4,10 +4,10 @@ use super::policy::{is_broad_action, is_policy};
 use super::ranges::open_ranges;
 use crate::model::ATTRIBUTES;
 use crate::providers::quirks::{fold_name, matches_glob};
-use crate::syntax::cursor::Cursor;
-use crate::syntax::embedded::holds_json;
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
 use json_diff::sort::Order;
+use resource_diff::syntax::cursor::Cursor;
+use resource_diff::syntax::embedded::holds_json;
 
 /// The folded name of the flag that gives a container all rights on its host.
 pub const PRIVILEGED: &str = "privileged";

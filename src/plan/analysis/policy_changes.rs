@@ -2,13 +2,13 @@
 
 use super::permissions::Permissions;
 use super::policy::{Access, PolicyPair, compare_policies, policy_pairs};
-use crate::diff::decide::SiteContext;
 use crate::model::ResourceChange;
 use crate::report::ReviewedResource;
 use crate::schema::{Action, SecurityChange};
-use crate::syntax::cursor::Cursor;
 use json_diff::json::NodeKind;
 use json_diff::path::{Path, Step};
+use resource_diff::decide::SiteContext;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The policies in one security setting.
@@ -110,7 +110,7 @@ impl<'r> ComparedPolicies<'r> {
 }
 
 fn is_withheld(reviewed: &ReviewedResource, pair: &PolicyPair) -> bool {
-    let rules = reviewed.decision().differences.rules();
+    let rules = reviewed.decision().sites.differences.rules();
     pair.sides()
         .any(|policy| reviewed.explained.masking.withholds_at(rules, policy.value.location(), &policy.path))
 }

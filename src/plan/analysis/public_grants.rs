@@ -3,9 +3,9 @@
 use super::permissions::is_deny_rule;
 use crate::model::ATTRIBUTES;
 use crate::providers::quirks::{fold_name, matches_glob};
-use crate::syntax::cursor::Cursor;
-use crate::syntax::embedded::holds_json;
 use json_diff::json::{self, Limits};
+use resource_diff::syntax::cursor::Cursor;
+use resource_diff::syntax::embedded::holds_json;
 
 /// The nesting limit for embedded documents.
 const MAX_EMBEDDED: u32 = 2;

@@ -3,13 +3,13 @@
 use super::analyzed::{CausalAttribute, Diagnosis};
 use super::spelling::respelled_keys;
 use super::weak_evidence::is_uncompared;
-use crate::diff::decide::Documents;
-use crate::diff::equivalence::is_generated_value;
+use crate::equivalence::is_generated_value;
 use crate::explain::Assessment;
 use crate::model::{ResourceChange, Truth};
 use crate::plan::values::known::MIN_NAME_LENGTH;
 use crate::report::AssessedDifference;
 use crate::schema::{Action, Cause, Classification, ReallyChanges};
+use crate::verdict::Documents;
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;

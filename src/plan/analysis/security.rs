@@ -11,17 +11,17 @@ use super::policy_changes::ComparedPolicies;
 use super::public_grants::{may_have_public_grant, new_public_grants};
 use super::ranges::{is_open_range, starts_with_short_prefix};
 use super::setting_side::{SettingSide, displayed};
-use crate::diff::decide::SiteContext;
 use crate::model::{ATTRIBUTES, ResourceChange, ResourceSide, Section, Seen, Truth};
 use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
 use crate::providers::quirks::{attribute_names, fold_name, matches_glob};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Action, AttributeOrigin, AttributeValue, Classification, SecurityChange, ValueType};
-use crate::syntax::cursor::Cursor;
 use indexmap::IndexMap;
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, PathSyntax, Step};
+use resource_diff::decide::SiteContext;
+use resource_diff::syntax::cursor::Cursor;
 use std::net::IpAddr;
 
 /// The maximum number of changes for a resource.
@@ -189,7 +189,7 @@ fn unredacted<'v>(
     listed: &'v AttributeValue,
 ) -> Option<&'v str> {
     listed.value.text.as_deref().or_else(|| {
-        let (node, rules) = (path.find(document)?, reviewed.decision().differences.rules());
+        let (node, rules) = (path.find(document)?, reviewed.decision().sites.differences.rules());
         let is_withheld = reviewed.explained.masking.withholds_at(rules, (document, node), path);
         (!is_withheld).then(|| document.raw(node))
     })
@@ -259,7 +259,7 @@ impl<'r> SecurityFinder<'r> {
     fn check_differences(&mut self, differences: &[AssessedDifference]) {
         let reviewed = self.reviewed;
         let context_of =
-            |difference: &AssessedDifference| Some(reviewed.decision().context(difference.site?));
+            |difference: &AssessedDifference| Some(reviewed.decision().sites.context(difference.site?));
         let real = differences.iter().filter(|each| !each.really_changes().is_spurious());
 
         for (attribute, inside) in by_attribute(real, |difference| &difference.path) {
@@ -349,7 +349,7 @@ impl<'r> SecurityFinder<'r> {
             return;
         }
 
-        let context = difference.site.map(|site| reviewed.decision().context(site));
+        let context = difference.site.map(|site| reviewed.decision().sites.context(site));
         let new = context.as_ref().and_then(|each| Some(each.documents.new.raw(each.new?)));
         self.check(path, new, &|| match &context {
             Some(context) => SettingSide::both(reviewed, context),

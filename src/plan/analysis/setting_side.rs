@@ -1,11 +1,11 @@
 //! One side of a security setting, with what the values around it say about it.
 
 use super::permissions::is_deny_rule;
-use crate::diff::decide::SiteContext;
 use crate::report::ReviewedResource;
 use crate::schema::ShownValue;
 use crate::secrets::shown_values;
 use json_diff::json::{Document, NodeId};
+use resource_diff::decide::SiteContext;
 
 /// The old or the new value of a setting.
 pub struct SettingSide {

@@ -1,10 +1,10 @@
 //! Finds keys that a program spells differently from the state, such as `projectId` for `project_id`.
 
 use super::analyzed::CausalAttribute;
-use crate::diff::decide::Documents;
 use crate::model::{ChangeValues, ConfigSyntax, ResourceChange, SideSpans};
 use crate::providers::quirks::fold_name;
 use crate::schema::{ChangeKind, DiffKind};
+use crate::verdict::Documents;
 use json_diff::path::{Path, Step};
 use std::collections::BTreeMap;
 

@@ -6,12 +6,12 @@
 //! ```
 
 use super::analyzed::{CausalAttribute, InputChange};
-use crate::diff::decide::Documents;
 use crate::model::ResourceChange;
-use crate::model::engine_keys::PROVIDER_CODE;
 use crate::plan::values::auto_names::is_regenerated_name;
 use crate::report::AssessedDifference;
 use crate::schema::{ChangeKind, Classification, SecurityChange};
+use crate::verdict::Documents;
+use resource_diff::engine_keys::PROVIDER_CODE;
 
 /// Whether both sides have the same mask, and the engine does not say that the value changes.
 pub fn is_uncompared(

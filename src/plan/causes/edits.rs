@@ -2,10 +2,10 @@
 
 use super::stack::{StackChanges, StackPosition};
 use super::substitution::substitution;
-use crate::diff::decide::Documents;
 use crate::plan::values::digest::digest;
 use crate::plan::{CausalAttribute, Diagnosis, InputChange};
 use crate::schema::ChangeKind;
+use crate::verdict::Documents;
 use json_diff::json::NodeKind;
 use json_diff::path::Path;
 use sha2::{Digest, Sha256};

@@ -9,9 +9,6 @@
 //! A value that a report redacts, even in part or on one side only, becomes Pulumi's mask. Two masks are not
 //! comparable, whereas two partly redacted strings would pass for equal.
 
-use crate::diff::decide::Documents;
-use crate::diff::equivalence::is_lossless_mismatch;
-use crate::model::engine_keys::is_engine_key_in_state;
 use crate::model::{ChangeValues, ResourceChange, SideSpans};
 use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
@@ -19,13 +16,16 @@ use crate::plan::values::attribute_values::{MAX_DEPTH, values_of_side};
 use crate::providers::quirks::fold_name;
 use crate::report::{Redact, ReviewedResource, redact_fields};
 use crate::schema::Classification;
-use crate::syntax::cursor::Cursor;
-use crate::syntax::embedded::read_container;
+use crate::verdict::Documents;
 use indexmap::IndexMap;
 use json_diff::json::{self, Document, NodeId};
 use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::pulumi_value::MASK;
 use json_diff::sort::Gather;
+use resource_diff::engine_keys::is_engine_key_in_state;
+use resource_diff::mismatch::is_lossless_mismatch;
+use resource_diff::syntax::cursor::Cursor;
+use resource_diff::syntax::embedded::read_container;
 use serde::Serialize;
 use std::collections::BTreeSet;
 
@@ -117,7 +117,7 @@ impl Masks {
 
     /// Adds those that are secret because of the other side, such as a value whose hash the state holds.
     fn add_differences(&mut self, reviewed: &ReviewedResource) {
-        for (_, context) in reviewed.decision().contexts(|_| true) {
+        for (_, context) in reviewed.decision().sites.contexts(|_| true) {
             if reviewed.explained.masking.reason(&context).is_none() {
                 continue;
             }

@@ -2,8 +2,7 @@
 //!
 //! Whatever the input leaves open keeps its warning, and so does a replacement that may be spurious.
 
-use crate::diff::decide::Documents;
-use crate::diff::equivalence::is_timestamp;
+use crate::equivalence::is_timestamp;
 use crate::model::{ResourceChange, Section, Seen};
 use crate::plan::analysis::analyzed::CausalAttribute;
 use crate::plan::analysis::generated_names::differ_in_timestamp;
@@ -11,8 +10,9 @@ use crate::plan::id::{ChangeId, with_ids};
 use crate::plan::{ReviewedPlan, is_change};
 use crate::providers::routine::{RoutineType, set_attribute};
 use crate::schema::{Action, Classification, CounterpartRelation, ReallyChanges, ReplaceOrder};
-use crate::syntax::cursor::Cursor;
+use crate::verdict::Documents;
 use json_diff::path::{Path, Step};
+use resource_diff::syntax::cursor::Cursor;
 
 /// The attributes that supply the content of an uploaded object.
 pub const UPLOAD_SOURCES: [&str; 3] = ["source", "content", "content_base64"];

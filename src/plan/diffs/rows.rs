@@ -1,6 +1,5 @@
 //! The diff and the name of a plan's resource.
 
-use crate::diff::decide::{limits, visible_part};
 use crate::model::{ResourceChange, Section};
 use crate::plan::ReviewedPlan;
 use crate::plan::analysis::weak_evidence::is_uncompared;
@@ -14,12 +13,13 @@ use crate::schema::{
     ShownValue, ValueType,
 };
 use crate::secret_names::NameKind;
-use crate::syntax::cursor::Cursor;
+use crate::verdict::{limits, visible_part};
 use indexmap::{IndexMap, IndexSet};
 use json_diff::json::{Limits, quoted};
 use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value;
+use resource_diff::syntax::cursor::Cursor;
 
 impl ReviewedPlan {
     pub fn rows(&self, id: ChangeId) -> Vec<DiffRow> {
@@ -75,7 +75,7 @@ impl ReviewedPlan {
 
         let path = name_path(Cursor::root(document), &change.r#type)?;
         let node = path.find(document)?;
-        let (masking, rules) = (&reviewed.explained.masking, reviewed.decision().differences.rules());
+        let (masking, rules) = (&reviewed.explained.masking, reviewed.decision().sites.differences.rules());
         let is_masked = |side| masking.reason_at(rules, side, &path).is_some();
         if is_masked(&reviewed.documents.old) || is_masked(&reviewed.documents.new) {
             return None;
@@ -133,7 +133,7 @@ pub(super) fn mark_computed_blocks(
 /// The row of an added or removed map, which the comparison takes for a whole resource.
 fn whole_map_row(reviewed: &ReviewedResource) -> Option<DiffRow> {
     let (action, document) = reviewed.documents.lifecycle()?;
-    let rules = reviewed.decision().differences.rules();
+    let rules = reviewed.decision().sites.differences.rules();
     let value = reviewed.explained.masking.value_at(rules, document, &Path::default());
 
     Some(match action {
@@ -239,7 +239,7 @@ fn real_row(path: String) -> DiffRow {
 /// Names the old and the new provider of a resource. The name of a default provider has its version.
 fn provider_row(change: &ResourceChange, reviewed: &ReviewedResource) -> Option<DiffRow> {
     let AddressMove { from, to } = change.pulumi.provider_change.as_deref()?.names()?;
-    let (masking, rules) = (&reviewed.explained.masking, reviewed.decision().differences.rules());
+    let (masking, rules) = (&reviewed.explained.masking, reviewed.decision().sites.differences.rules());
     let path = Path(vec![Step::Key("provider".to_owned())]);
     let shown = |name: &str| {
         let document = pulumi_value::read(quoted(name).into(), Limits::default()).ok()?;

@@ -12,9 +12,9 @@ use crate::report::{AssessedDifference, ReviewedResource, RowFacts};
 use crate::schema::{
     Action, AttributeOrigin, AttributeValue, ChangeKind, CounterpartRelation, DiffRow, PlanCauseKind, Stated,
 };
-use crate::syntax::cursor::Cursor;
 use json_diff::path::{Path, PathSyntax};
 use json_diff::sort::Gather;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeMap;
 
 impl ReviewedPlan {

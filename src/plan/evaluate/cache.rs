@@ -3,9 +3,9 @@
 //! A cache belongs to one review, and so to one set of rules. A resource enters it before the secrets of the other resources are
 //! known. Only its documents are available until [`ResourceCache::read`] has given it those secrets.
 
-use crate::diff::decide::Documents;
 use crate::plan::id::ChangeId;
 use crate::report::ReviewedResource;
+use crate::verdict::Documents;
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::rc::Rc;

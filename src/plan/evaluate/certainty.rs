@@ -1,10 +1,11 @@
 //! Decides whether a planned action is certain.
 
-use crate::diff::decide::{ResourceDecision, SiteDecision};
 use crate::model::{ATTRIBUTES, Plan, ResourceChange};
 use crate::schema::{Action, Certainty, Classification, Counts};
+use crate::verdict::ResourceDecision;
 use json_diff::path::Path;
 use json_diff::path_set::PatternSet;
+use resource_diff::decide::SiteDecision;
 
 /// The certainty of the stated `action`. `decision` is `None` if the values were not compared.
 pub fn certainty(
@@ -49,7 +50,7 @@ fn has_known_reason(change: &ResourceChange, decision: &ResourceDecision) -> boo
 
     let forcing = innermost(&decision.plan_metadata.replace_paths);
     let mut awaits_value = false;
-    for (site, context) in decision.contexts(SiteDecision::is_finding) {
+    for (site, context) in decision.sites.contexts(SiteDecision::is_finding) {
         let path = context.path();
         let is_unknown = site.classification == Classification::Unknown;
         if !is_unknown && (forcing.is_empty() || forcing.meet(&path)) {

@@ -27,9 +27,6 @@ use super::certainty::certainty;
 use super::listed_state::listed_state;
 use super::state_values::{with_removed_inputs, with_state_values};
 use crate::credentials::SecretList;
-use crate::diff::decide::{
-    Documents, NewIs, PlanMetadata, ResourceDecision, StatedChanges, Upstream, limits,
-};
 use crate::explain::{SecretTexts, SideLabels};
 use crate::model::{
     ChangeValues, ComparedSides, OldObject, Plan, ResourceChange, Section, SideSpans, unmarked_copies,
@@ -37,16 +34,17 @@ use crate::model::{
 use crate::plan::id::ChangeId;
 use crate::providers::facts::TypeFacts;
 use crate::report::{DisplayContext, ExplainedDecision, ReviewCache, ReviewedResource};
-use crate::rules::{Rules, Term};
 use crate::schema::{Action, Event, Options, Outcome, ReplaceOrder, Resource, Verdict};
 use crate::secret_names::NameKind;
 use crate::secrets::unnamed_secrets;
+use crate::verdict::{Documents, NewIs, PlanMetadata, ResourceDecision, StatedChanges, Upstream, limits};
 use json_diff::diagnostic::{Problem, Span};
 use json_diff::diff::ListMode;
 use json_diff::json::{self, Document, Limits, NodeId, ParseFailure, Source};
 use json_diff::path::{Path, Step};
 use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value;
+use resource_diff::rules::{Rules, Term};
 use std::rc::Rc;
 
 /// The effects of other resources' outcomes on this one.
@@ -87,7 +85,7 @@ impl ResourceOutcome {
             finding_count: reviewed.map_or(0, ReviewedResource::finding_count),
             first_finding: 0,
             is_readable: reviewed.is_some(),
-            has_known_change: reviewed.is_some_and(|reviewed| reviewed.decision().has_known_change()),
+            has_known_change: reviewed.is_some_and(|reviewed| reviewed.decision().sites.has_known_change()),
         }
     }
 

@@ -21,7 +21,6 @@
 //! (`open_references`) or a changing instance beyond the limit (`has_more`) rules that out.
 
 use super::ids::{HeldId, OldIds};
-use crate::diff::decide::{UPSTREAM_REASONS, Upstream};
 use crate::model::{
     ChangeValues, Dependency, Plan, ReferenceDetail, ResourceChange, Section, SideSpans, WantedInstance,
     instances, selects_instance,
@@ -30,6 +29,7 @@ use crate::plan::evaluate::resource::{DependencyEffects, ResourceOutcome, docume
 use crate::plan::evaluate::unchanged_inputs;
 use crate::plan::id::{ChangeId, with_ids};
 use crate::schema::{Action, CausedBy, Certainty, LinkKind, Verdict};
+use crate::verdict::{UPSTREAM_REASONS, Upstream};
 use indexmap::IndexMap;
 use json_diff::json::Limits;
 use json_diff::path::Path;

@@ -4,19 +4,20 @@
 //! has not supplied its values yet, and says what each of the others forces.
 
 use super::objects::Object;
-use crate::diff::compare::Differences;
-use crate::diff::decide::{Documents, ResourceDecision, SiteContext, SiteDecision};
 use crate::model::{ATTRIBUTES, Truth};
 use crate::plan::values::auto_names::is_generated;
 use crate::plan::values::known::KnownValue;
 use crate::providers::facts::Forcing;
-use crate::rules::{EqualityWord, Term, Word};
 use crate::schema::{Action, OldIs, Options};
+use crate::verdict::{Documents, ResourceDecision};
 use json_diff::diff::{DiffSite, ListMode, PathId};
 use json_diff::json::{Document, Limits, NodeId, NodeKind};
 use json_diff::kinds::ChangeKind;
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
+use resource_diff::compare::Differences;
+use resource_diff::decide::{SiteContext, SiteDecision};
+use resource_diff::rules::{EqualityWord, Term, Word};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -178,7 +179,7 @@ impl SlotWalk<'_> {
         );
 
         let mut recorded = BTreeSet::new();
-        for (_, context) in decision.contexts(SiteDecision::has_effect) {
+        for (_, context) in decision.sites.contexts(SiteDecision::has_effect) {
             let name = base.name().map_or_else(|| context.path().first_name(), str::to_owned);
             if !is_wanted(&name) || !self.is_compared(&name) || self.keeps_name(&context.path()) {
                 continue;

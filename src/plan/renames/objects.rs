@@ -1,6 +1,5 @@
 //! The parsed values of the changes that moves can involve, with lookup indexes.
 
-use crate::diff::decide::{Documents, limits};
 use crate::model::{Place, ResourceChange, Section, instances};
 use crate::plan::ReviewedPlan;
 use crate::plan::evaluate::resource;
@@ -11,6 +10,7 @@ use crate::plan::values::caches::SharedObjects;
 use crate::plan::values::known::{Values, identities_in};
 use crate::providers::facts::TypeFacts;
 use crate::schema::Action;
+use crate::verdict::{Documents, limits};
 use indexmap::IndexMap;
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;

@@ -6,10 +6,10 @@ use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
 use crate::report::ReviewedResource;
 use crate::schema::{AccessHolder, Action};
-use crate::syntax::cursor::Cursor;
 use json_diff::json::{self, Limits};
 use json_diff::path::covers;
 use json_diff::pulumi_value::signature;
+use resource_diff::syntax::cursor::Cursor;
 
 impl ReviewedPlan {
     pub fn access_holders(&self, index: ChangeId) -> Vec<AccessHolder> {

@@ -2,9 +2,7 @@
 
 use super::computed::{is_computed_block, is_derived};
 use super::ip_addresses::has_ip_address;
-use crate::model::engine_keys::is_engine_key_in_state;
 use crate::model::{ATTRIBUTES, ChangeValues, ResourceChange, Section};
-use crate::normalize::is_empty;
 use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
 use crate::providers::facts::Trait;
@@ -13,11 +11,13 @@ use crate::report::{ReviewedResource, with_unknown_members};
 use crate::schema::{Action, AttributeOrigin, AttributeValue, MaskReason, ValueType};
 use crate::secret_names::NameKind;
 use crate::secrets::shown_value;
-use crate::syntax::cursor::Cursor;
 use indexmap::IndexMap;
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
+use resource_diff::engine_keys::is_engine_key_in_state;
+use resource_diff::normalize::is_empty;
+use resource_diff::syntax::cursor::Cursor;
 
 /// A value at this depth is listed whole, which bounds the length of paths.
 pub const MAX_DEPTH: usize = 16;
@@ -135,7 +135,12 @@ impl ValueLister<'_> {
         if !(is_list || is_map(node))
             || path.0.len() >= MAX_DEPTH
             || self.copies_secret(path)
-            || masking.redacts_structure(self.reviewed.decision().differences.rules(), document, node, path)
+            || masking.redacts_structure(
+                self.reviewed.decision().sites.differences.rules(),
+                document,
+                node,
+                path,
+            )
         {
             return Vec::new();
         }
@@ -157,7 +162,7 @@ impl ValueLister<'_> {
         }
 
         let masking = &self.reviewed.explained.masking;
-        let rules = self.reviewed.decision().differences.rules();
+        let rules = self.reviewed.decision().sites.differences.rules();
         let mut value = if self.copies_secret(path) {
             shown_value(self.document, node, false, Some(MaskReason::Declared))
         } else {

@@ -3,14 +3,14 @@
 //! A program can write such a name too, as with a Git commit. Only the provider's record tells them apart.
 
 use super::own_name::name_path;
-use crate::diff::decide::Documents;
-use crate::model::engine_keys::DEFAULTS;
 use crate::model::{ConfigSyntax, ResourceChange, Truth};
 use crate::providers::facts::kubernetes::is_autonamed;
 use crate::schema::Action;
-use crate::syntax::cursor::Cursor;
+use crate::verdict::Documents;
 use json_diff::json::Document;
 use json_diff::path::Path;
+use resource_diff::engine_keys::DEFAULTS;
+use resource_diff::syntax::cursor::Cursor;
 
 /// Whether a text is the logical name with seven or eight hexadecimal digits.
 pub fn has_generated_form(text: &str, logical_name: &str) -> bool {

@@ -2,12 +2,12 @@
 
 use super::auto_names::has_generated_form;
 use crate::model::ATTRIBUTES;
-use crate::model::engine_keys::DEFAULTS;
-use crate::syntax::embedded::holds_json;
 use indexmap::IndexMap;
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
 use json_diff::pulumi_value;
 use json_diff::sort::Order;
+use resource_diff::engine_keys::DEFAULTS;
+use resource_diff::syntax::embedded::holds_json;
 use std::cell::LazyCell;
 
 /// The matching length that suffices without other evidence. Shorter strings are not names.

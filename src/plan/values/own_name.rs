@@ -1,8 +1,8 @@
 //! Finds the attribute that holds an object's own name.
 
 use crate::providers::quirks::fold_name;
-use crate::syntax::cursor::Cursor;
 use json_diff::path::{Path, Step};
+use resource_diff::syntax::cursor::Cursor;
 
 const MAX_NAME_LENGTH: usize = 100;
 

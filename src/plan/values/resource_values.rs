@@ -1,13 +1,13 @@
 //! Gives access to a resource's values without the cost of comparing them.
 
-use crate::diff::decide::Documents;
 use crate::explain::Masking;
 use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
 use crate::report::secret_paths;
-use crate::rules::Rules;
+use crate::verdict::Documents;
 use json_diff::json::{Document, NodeId};
 use json_diff::path::Path;
+use resource_diff::rules::Rules;
 use std::rc::Rc;
 
 /// The unmasked values of one resource.

@@ -4,13 +4,13 @@
 
 use super::caches::SharedObjects;
 use super::known::identities_in;
-use crate::diff::decide::limits;
 use crate::model::address::is_data_source;
 use crate::model::{ChangeValues, OldObject, ResourceChange, Section};
 use crate::plan::ReviewedPlan;
 use crate::plan::graph::fixpoint::PlanInputs;
 use crate::plan::id::{ChangeId, with_ids};
 use crate::schema::Action;
+use crate::verdict::limits;
 use json_diff::pulumi_value;
 use json_diff::sort::Gather;
 use std::collections::{BTreeMap, BTreeSet};

@@ -2,12 +2,12 @@
 
 use super::known::{KnownValue, MIN_NAME_LENGTH, Values, identities_in};
 use super::parts::own_names;
-use crate::diff::decide::limits;
 use crate::model::{ATTRIBUTES, Section};
 use crate::plan::ReviewedPlan;
 use crate::plan::id::ChangeId;
 use crate::providers::quirks::fold_name;
 use crate::schema::Action;
+use crate::verdict::limits;
 use json_diff::json::Document;
 use json_diff::pulumi_value;
 use std::collections::{BTreeMap, BTreeSet};

@@ -5,7 +5,7 @@ use crate::model::{AttributeTrace, Section};
 use crate::plan::ReviewedPlan;
 use crate::plan::id::{ChangeId, with_ids};
 use crate::schema::{Action, EditSource};
-use crate::syntax::cursor::Cursor;
+use resource_diff::syntax::cursor::Cursor;
 
 /// The attributes that are examined for one argument.
 const MAX_USES: usize = 10;

@@ -8,11 +8,11 @@ use super::rules::{schema_rules, values_at};
 use super::stated_type::StatedType;
 use super::table::{Attribute, Trait, TypeFacts};
 use crate::providers::quirks::fold_name;
-use crate::rules::{Cost, Rule, Rules, Term, Word};
 use crate::schema::{FactLookup, PairTool};
-use crate::syntax::cursor::Cursor;
 use json_diff::json::Document;
 use json_diff::path::{Path, Step};
+use resource_diff::rules::{Cost, Rule, Rules, Term, Word};
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 

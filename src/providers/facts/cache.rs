@@ -4,8 +4,8 @@
 //! everything that it was computed from, never by the type's name alone, so no result depends on an earlier call.
 
 use super::table::{TableLines, TypeFacts, table_key};
-use crate::rules::{Rule, Rules};
 use crate::schema::FactLookup;
+use resource_diff::rules::{Rule, Rules};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -43,7 +43,7 @@ struct CompiledRules {
     combined: Rc<Rules>,
 }
 
-/// Like [`Rules::with_facts`], but equal arguments share one result.
+/// Like [`Rules::with_fallbacks`], but equal arguments share one result.
 pub fn combined_rules(given: &Rules, of_facts: Vec<Rc<Rule>>) -> Rc<Rules> {
     COMPILED.with_borrow_mut(|cache| {
         // Comparing the rule lists is cheap: most rules are shared, and `Rc` compares those by address.
@@ -52,7 +52,7 @@ pub fn combined_rules(given: &Rules, of_facts: Vec<Rc<Rule>>) -> Rc<Rules> {
             return Rc::clone(&known.combined);
         }
 
-        let combined = Rc::new(given.with_facts(&of_facts));
+        let combined = Rc::new(given.with_fallbacks(&of_facts));
         let weight = given.rules().len() + of_facts.len();
         cache
             .insert(weight, CompiledRules { given: given.clone(), of_facts, combined: Rc::clone(&combined) });

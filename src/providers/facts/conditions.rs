@@ -4,9 +4,9 @@
 
 use super::table::{Attribute, Trait, TypeFacts};
 use crate::providers::quirks::matches_glob;
-use crate::syntax::cursor::Cursor;
 use json_diff::json::{Decimal, NodeKind};
 use json_diff::path::{Path, Step};
+use resource_diff::syntax::cursor::Cursor;
 use serde_json::Value;
 use std::cmp::Ordering;
 

@@ -4,11 +4,12 @@
 //! The Kubernetes API server rejects it.
 
 use super::table::{Attribute, Trait, TypeFacts};
-use crate::rules::{EqualityWord, Rule, Term, Word};
 use crate::schema::{PairTool, ValueType};
-use crate::syntax::{cursor::Cursor, yaml};
 use json_diff::json::{Decimal, NodeKind, is_number, quoted};
 use json_diff::path::{Path, Step};
+use resource_diff::rules::{EqualityWord, Rule, Term, Word};
+use resource_diff::syntax::cursor::Cursor;
+use resource_diff::syntax::yaml;
 
 const CONVERSIONS: [(ValueType, EqualityWord); 3] = [
     (ValueType::String, EqualityWord::String),

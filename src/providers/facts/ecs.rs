@@ -2,9 +2,9 @@
 
 use super::table::{Attribute, Trait};
 use crate::model::{ResourceSide, Seen, Truth};
-use crate::rules::{EqualityWord, Term, Word};
-use crate::syntax::cursor::Cursor;
 use json_diff::path::{Path, Step};
+use resource_diff::rules::{EqualityWord, Term, Word};
+use resource_diff::syntax::cursor::Cursor;
 use serde_json::Value;
 use std::collections::BTreeSet;
 

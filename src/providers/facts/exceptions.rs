@@ -1,8 +1,8 @@
 //! Facts that hold only for some values. The tables record the usual case.
 
 use super::table::{Attribute, Trait, TypeFacts};
-use crate::syntax::cursor::Cursor;
 use json_diff::json::Document;
+use resource_diff::syntax::cursor::Cursor;
 
 const IMMUTABLE: &str = "immutable";
 

@@ -1,9 +1,9 @@
 //! Selects the normalizer for a provider's diff-suppress function. Google's functions match a keyword only for some values.
 
 use super::table::Attribute;
-use crate::rules::{EqualityWord, Term, Word};
-use crate::syntax::cursor::Cursor;
 use json_diff::json::{Document, quoted};
+use resource_diff::rules::{EqualityWord, Term, Word};
+use resource_diff::syntax::cursor::Cursor;
 
 /// Returns the normalizer that the provider applies to `values`, which are an attribute's scalars in all documents.
 pub fn provider_normalizer(attribute: &Attribute, values: &[Cursor], old: &Document) -> Option<Term> {

@@ -2,11 +2,11 @@
 
 use super::TypeFacts;
 use crate::model::{ChangeValues, Plan, ResourceChange, Section};
-use crate::rules::{Cost, Rule, Rules, Scope, Term, Word};
 use crate::schema::{FactLookup, Format, Options};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, Source};
 use json_diff::path::Path;
+use resource_diff::rules::{Cost, Rule, Rules, Scope, Term, Word};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -63,7 +63,7 @@ pub fn with_fitting_secrets(mut rules: Rc<Rules>, lookup: &FactLookup, documents
     for facts in types.iter().filter_map(|name| TypeFacts::find(lookup, name)) {
         let secret = |path| facts.rule(path, vec![Term::new(Word::Scope(Scope::Secret), "")]);
         let secrets: Vec<_> = facts.sensitive_paths(documents).into_iter().map(secret).collect();
-        rules = Rc::new(rules.with_facts(&secrets));
+        rules = Rc::new(rules.with_fallbacks(&secrets));
     }
     rules
 }

@@ -8,13 +8,13 @@ use super::ecs::container_normalizer;
 use super::exceptions::{default_in, is_forced_by_sibling, is_reset_if_omitted};
 use super::google::provider_normalizer;
 use super::table::{AbsentRules, Attribute, Trait, TypeFacts};
-use crate::model::engine_keys::DEFAULTS;
 use crate::providers::quirks::may_hold_json;
-use crate::rules::{Cost, EqualityWord, Rule, STEPS, Scope, Term, Word};
 use crate::schema::PairTool;
-use crate::syntax::cursor::Cursor;
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
+use resource_diff::engine_keys::DEFAULTS;
+use resource_diff::rules::{Cost, EqualityWord, Rule, STEPS, Scope, Term, Word};
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

@@ -1,9 +1,9 @@
 //! Finds the values that provider facts mark as sensitive.
 
 use super::table::{Attribute, Trait, TypeFacts};
-use crate::normalize;
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
+use resource_diff::normalize;
 use std::collections::BTreeSet;
 
 impl TypeFacts {

@@ -1,8 +1,8 @@
 //! Reads the resource type that a document states.
 
-use crate::syntax::cursor::Cursor;
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
+use resource_diff::syntax::cursor::Cursor;
 
 /// A resource type, and where the document has the resource's attributes.
 #[derive(Clone, PartialEq, Eq)]

@@ -5,9 +5,9 @@ use super::names::{PathGlob, matches_glob};
 use super::notation::ValueNotation;
 use super::type_names::{TypeNames, fold_type};
 use crate::model::ResourceSide;
-use crate::rules::Term;
 use crate::schema::{Cause, Evidence};
 use json_diff::diff::DocumentRefs;
+use resource_diff::rules::Term;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer};
 

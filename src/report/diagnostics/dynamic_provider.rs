@@ -1,15 +1,16 @@
 //! Diagnoses dynamic provider pitfalls: altered inputs and dropped response fields (upstream:
 //! `sdk/python/lib/pulumi/dynamic`, `sdk/nodejs/dynamic`).
 
-use crate::diff::decide::{Documents, ResourceDecision, SiteContext, SiteDecision};
 use crate::model::dynamic_provider::Language;
-use crate::model::engine_keys::PROVIDER_CODE;
 use crate::schema::OldIs;
 use crate::tools::pulumi::engine::{DiffChanges, DiffResponse};
+use crate::verdict::{Documents, ResourceDecision};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::kinds::ChangeKind;
 use json_diff::pulumi_value::{self, Scalar};
+use resource_diff::decide::{SiteContext, SiteDecision};
+use resource_diff::engine_keys::PROVIDER_CODE;
 
 /// Reports values altered on the way to user code.
 pub fn value_problems(language: Language, decision: &ResourceDecision) -> Vec<Problem> {
@@ -26,7 +27,7 @@ pub fn value_problems(language: Language, decision: &ResourceDecision) -> Vec<Pr
     }
 
     if language == Language::Python {
-        for (_, context) in decision.contexts(SiteDecision::is_finding) {
+        for (_, context) in decision.sites.contexts(SiteDecision::is_finding) {
             let path = context.path();
             if is_float_as_text(&context) {
                 let message = format!(
@@ -71,7 +72,7 @@ pub fn response_problems(
     }
 
     let is_code_changed =
-        decision.properties(SiteDecision::has_effect).iter().any(|property| property == PROVIDER_CODE);
+        decision.sites.properties(SiteDecision::has_effect).iter().any(|property| property == PROVIDER_CODE);
     match response.result.changes {
         DiffChanges::None if is_code_changed => report(
             Code::ProviderCodeStale,

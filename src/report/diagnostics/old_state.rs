@@ -3,15 +3,16 @@
 //! Renamed, retyped and missing properties are noted only if the remote value matches the configuration. The
 //! notes never suppress a finding.
 
-use crate::diagnostics::listed;
-use crate::diff::compare::compare;
-use crate::diff::decide::{ResourceDecision, SiteContext, ThreeWay};
 use crate::explain;
 use crate::schema::{Cause, Classification, OldIs};
+use crate::verdict::{ResourceDecision, ThreeWay};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::NodeKind;
 use json_diff::kinds::{ChangeKind, Dialect};
 use json_diff::pulumi_value::{Equality, Scalar};
+use resource_diff::compare::compare;
+use resource_diff::decide::SiteContext;
+use resource_diff::name_list::listed;
 
 /// The maximum number of properties compared to find a rename.
 const MAX_RENAME_CANDIDATES: usize = 200;
@@ -64,12 +65,12 @@ fn problem_for_paths(code: Code, contexts: &[&SiteContext], description: &str) -
 /// tool may have renamed it.
 fn renamed(decision: &ResourceDecision) -> Vec<(SiteContext<'_>, SiteContext<'_>)> {
     let of_kind = |kind| -> Vec<SiteContext> {
-        let sites = decision.site_decisions().map(|(_, site)| site).filter(|site| site.kind == kind);
-        sites.take(MAX_RENAME_CANDIDATES).map(|site| decision.context(site)).collect()
+        let sites = decision.sites.site_decisions().map(|(_, site)| site).filter(|site| site.kind == kind);
+        sites.take(MAX_RENAME_CANDIDATES).map(|site| decision.sites.context(site)).collect()
     };
     let (gone, added) = (of_kind(ChangeKind::Delete), of_kind(ChangeKind::Add));
 
-    let parent = |context: &SiteContext| decision.differences.paths.parent(context.site.path);
+    let parent = |context: &SiteContext| decision.sites.differences.paths.parent(context.site.path);
     let unique_match = |gone: &SiteContext<'_>| {
         let mut same =
             added.iter().filter(|added| parent(added) == parent(gone) && is_one_value(gone, added)).copied();

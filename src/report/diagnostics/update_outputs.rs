@@ -3,10 +3,11 @@
 //! The outputs replace the entire state, so omitted properties are lost and altered ones reappear as
 //! differences.
 
-use crate::diff::decide::{Documents, ResourceDecision, SiteDecision};
 use crate::schema::{OldIs, Options};
+use crate::verdict::{Documents, ResourceDecision};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::Document;
+use resource_diff::decide::SiteDecision;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -56,7 +57,8 @@ fn returned_differences(
 
     let returned = update_outputs.property_names();
     let options = Options { old_is: Some(OldIs::State), ..decision.options.clone() };
-    let next = ResourceDecision::new(&next, Rc::clone(decision.differences.rules()), options, Rc::default());
+    let next =
+        ResourceDecision::new(&next, Rc::clone(decision.sites.differences.rules()), options, Rc::default());
 
     let problem = |name| {
         if returned.contains(&name) {
@@ -70,7 +72,7 @@ fn returned_differences(
             format!("Update did not return the input `{name}`, so every preview will show it as added");
         Problem::new(Code::OutputLost, message, None)
     };
-    next.properties(SiteDecision::is_real).into_iter().map(problem).collect()
+    next.sites.properties(SiteDecision::is_real).into_iter().map(problem).collect()
 }
 
 /// Reports stable properties that changed.
@@ -81,8 +83,9 @@ fn changed_stables(
     stables: impl Iterator<Item = String>,
 ) -> Vec<Problem> {
     let both = Documents::new(Rc::clone(&documents.old), Rc::clone(update_outputs));
-    let rules = Rc::clone(decision.differences.rules());
+    let rules = Rc::clone(decision.sites.differences.rules());
     let changed = ResourceDecision::new(&both, rules, decision.options.clone(), Rc::default())
+        .sites
         .properties(SiteDecision::has_effect);
     let returned = update_outputs.property_names();
     let broken: BTreeSet<String> =

@@ -1,16 +1,17 @@
 //! Assesses the differences of a two-way comparison, without building values or messages.
 
 use super::FindingReader;
-use crate::diff::decide::{NewIs, SiteContext, SiteDecision};
 use crate::explain::{
     self, Assessment, Assessor, Consequence, GroupExplanation, Observation, RuleSuggestion, SiteExplanation,
 };
 use crate::report::differences::AssessedDifference;
 use crate::report::explained_decision::ExplainedDecision;
-use crate::rules::Scope;
 use crate::schema::{Action, Cause, ChangeKind, Classification, Grade, OldIs, ReallyChanges};
+use crate::verdict::NewIs;
 use json_diff::json::Document;
 use json_diff::path::{Path, Step};
+use resource_diff::decide::{SiteContext, SiteDecision};
+use resource_diff::rules::Scope;
 
 impl FindingReader<'_> {
     /// The groups, followed by each difference outside a group.
@@ -112,7 +113,7 @@ impl FindingReader<'_> {
             _ => matches!(cause, Cause::Empty | Cause::NullMissing),
         };
         let resized = || {
-            let elements = resource.contexts(SiteDecision::is_real).filter_map(|(_, context)| {
+            let elements = resource.sites.contexts(SiteDecision::is_real).filter_map(|(_, context)| {
                 let Path(mut steps) = context.path();
                 let is_whole = matches!(context.site.kind, ChangeKind::Add | ChangeKind::Delete);
                 (is_whole && matches!(steps.pop(), Some(Step::Index(_)))).then_some(Path(steps))

@@ -1,11 +1,11 @@
 //! Findings for paths that the plan marks as changed without a visible difference.
 
 use crate::diagnostics::range;
-use crate::diff::decide::{self, Documents, PlanMismatch, ResourceDecision};
 use crate::explain;
 use crate::report::differences::AssessedDifference;
 use crate::report::explained_decision::ExplainedDecision;
 use crate::schema::{Cause, Classification, Finding, MaskReason, OldIs, ReallyChanges, ShownValue};
+use crate::verdict::{self, Documents, PlanMismatch, ResourceDecision};
 use json_diff::json::{Document, LineIndex, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, ValueType};
 use json_diff::path::Path;
@@ -48,7 +48,7 @@ pub fn assess_differences(decision: &ResourceDecision, documents: &Documents) ->
 type ValueAt<'d> = (&'d Document, Option<NodeId>);
 
 fn sides<'d>(documents: &'d Documents, path: &Path) -> [ValueAt<'d>; 2] {
-    [&*documents.old, &*documents.new].map(|document| (document, decide::node_at(document, path)))
+    [&*documents.old, &*documents.new].map(|document| (document, verdict::node_at(document, path)))
 }
 
 /// Builds the finding for a path that the plan marks as changed, although the values show no difference.
@@ -61,8 +61,8 @@ pub fn finding(
     let decision = &explained.decision;
 
     let sides = sides(documents, path);
-    let reasons =
-        sides.map(|(document, _)| explained.masking.reason_at(decision.differences.rules(), document, path));
+    let reasons = sides
+        .map(|(document, _)| explained.masking.reason_at(decision.sites.differences.rules(), document, path));
     let masked = [MaskReason::Declared, MaskReason::Guessed]
         .into_iter()
         .find(|reason| reasons.contains(&Some(*reason)));

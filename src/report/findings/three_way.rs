@@ -1,22 +1,23 @@
 //! Builds the findings of a three-way comparison.
 
 use crate::diagnostics::range;
-use crate::diff::decide::{
-    self, FieldDecision, JoinedDifference, PolicyDecision, PolicyStep, ResourceDecision, SiteContext,
-    ThreeNodes, ThreeSides, ThreeWay,
-};
 use crate::explain::{self, Assessor, Masking, Observation};
 use crate::report::differences::AssessedDifference;
 use crate::report::explained_decision::{DisplayContext, masking};
-use crate::rules::Scope;
 use crate::schema::{
     Cause, ChangedBy, Classification, FieldAction, Finding, MaskReason, ReallyChanges, SettledBy, Settlement,
     ShownValue,
+};
+use crate::verdict::{
+    self, FieldDecision, JoinedDifference, PolicyDecision, PolicyStep, ResourceDecision, ThreeNodes,
+    ThreeSides, ThreeWay,
 };
 use json_diff::json::{Document, LineIndex, NodeId};
 use json_diff::kinds::ChangeKind;
 use json_diff::path::Path;
 use json_diff::pulumi_value;
+use resource_diff::decide::SiteContext;
+use resource_diff::rules::Scope;
 
 pub struct ThreeWayReader<'d> {
     three_way: &'d ThreeWay,
@@ -131,7 +132,7 @@ impl<'d> ThreeWayReader<'d> {
 /// Whether a document marks a secret at, above or below a path.
 pub fn is_declared(document: &Document, path: &Path) -> bool {
     (0..=path.0.len()).any(|length| {
-        let node = decide::node_at(document, &Path(path.0[..length].to_vec()));
+        let node = verdict::node_at(document, &Path(path.0[..length].to_vec()));
         let is_end = length == path.0.len();
         node.is_some_and(|node| {
             pulumi_value::is_declared_secret(document, node)

@@ -1,12 +1,12 @@
 //! ECS fills in defaults that a task definition omits. Beside another difference, they force nothing.
 
 use super::values::is_edit;
-use crate::diff::decide::Documents;
 use crate::model::Truth;
-use crate::normalize::is_container_default;
 use crate::providers::facts::has_awsvpc_mode;
 use crate::schema::{Cause, DiffRow, Evidence, ReallyChanges};
+use crate::verdict::Documents;
 use json_diff::path::{Path, PathSyntax};
+use resource_diff::normalize::is_container_default;
 
 const HIDDEN_NETWORK_MODE: &str =
     "Equivalent only if the network mode is `awsvpc`, which the input does not show.";

@@ -5,11 +5,11 @@ use super::lists::{holds_mismatch, is_rematched_list};
 use super::values::is_value_edit;
 use super::{RowBuilder, row_of, understate};
 use crate::report::AssessedDifference;
-use crate::rules::{EqualityWord, has_equality};
 use crate::schema::{Cause, ChangeKind, Classification, DiffRow, ElementMove, ReallyChanges};
-use crate::syntax::cursor::Cursor;
 use json_diff::diff::{DiffSite, PairedElement, PathId, pair_by_content};
 use json_diff::path::{Path, Step};
+use resource_diff::rules::{EqualityWord, has_equality};
+use resource_diff::syntax::cursor::Cursor;
 
 impl RowBuilder<'_> {
     /// The rows that replace those of the differences `inside` a list. Returns `None` if the new pairing does
@@ -114,7 +114,9 @@ impl RowBuilder<'_> {
             if order.forces_replace && !self.is_plan() {
                 order.forces_replace = self.order_forces(site.path, elements);
             }
-            rows.push(self.with_origin(order, &self.reviewed.decision().context_in(self.compared, site)));
+            rows.push(
+                self.with_origin(order, &self.reviewed.decision().sites.context_in(self.compared, site)),
+            );
         }
 
         if understate(&rows, whole) {
@@ -158,7 +160,7 @@ impl RowBuilder<'_> {
     /// changes. `None` if the elements only shift, as after an insertion.
     pub(super) fn rematched_order_row(&mut self, list: &AssessedDifference) -> Option<DiffRow> {
         let site = list.site?;
-        let context = self.reviewed.decision().context_in(self.compared, site);
+        let context = self.reviewed.decision().sites.context_in(self.compared, site);
         let are_lists = values_at(self.compared, site.path)?.iter().all(|each| each.has_elements());
         if are_lists && !has_move(&pair_by_content(context.documents, context.old?, context.new?, false)) {
             return None;
@@ -169,7 +171,7 @@ impl RowBuilder<'_> {
     /// Whether the moves alone would force replacement.
     fn order_forces(&self, list: PathId, elements: &[PairedElement]) -> bool {
         let reordered = self.compared.with_order_alone(list, elements);
-        self.reviewed.decision().decide_sites(&reordered).iter().any(|each| each.forces_replace())
+        self.reviewed.decision().sites.decide_sites(&reordered).iter().any(|each| each.forces_replace())
     }
 
     fn moves(&mut self, list: &Path, lists: [Cursor; 2], elements: &[PairedElement]) -> Vec<ElementMove> {

@@ -1,15 +1,15 @@
 //! Finds the lists whose elements the engine paired differently than a reader would.
 
 use super::labels::{ancestry, values_at};
-use crate::diff::compare::Differences;
-use crate::diff::equivalence::{is_lossless_mismatch, may_hold_mismatch};
 use crate::report::{AssessedDifference, ReviewedResource};
-use crate::rules::{EqualityWord, Rule, Scope, Term, Word, has_equality};
 use crate::schema::Cause;
 use json_diff::diff::{PairedElement, PathId, PathPart, pair_as_printed, pair_by_content};
 use json_diff::json::NodeKind;
 use json_diff::path::{Path, Step};
 use json_diff::sort::Gather;
+use resource_diff::compare::Differences;
+use resource_diff::mismatch::{is_lossless_mismatch, may_hold_mismatch};
+use resource_diff::rules::{EqualityWord, Rule, Scope, Term, Word, has_equality};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The lists to compare again, each with its elements paired by content.
@@ -85,7 +85,7 @@ impl ReviewedResource {
             let is_other_property = pattern.name().zip(path.name()).is_some_and(|(one, other)| one != other);
             !is_other_property && pattern.0.iter().any(|step| matches!(step, Step::Index(_) | Step::Match(_)))
         };
-        let mut rules = self.decision().differences.rules().rules().iter();
+        let mut rules = self.decision().sites.differences.rules().rules().iter();
         // Ignore the sensitivity marks of plan text (which has `gaps`), as it does not print the
         // marked values.
         let metadata = &self.decision().plan_metadata;

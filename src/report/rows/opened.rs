@@ -17,22 +17,22 @@
 use super::container_defaults::ContainerDefaults;
 use super::labels::{ancestry, values_at};
 use super::{MAX_NESTING, RowBuilder, understate};
-use crate::diff::compare::Differences;
-use crate::diff::decide::SiteContext;
-use crate::diff::equivalence::may_hold_mismatch;
 use crate::explain::{READER_CONVERTS, by_rule};
 use crate::report::AssessedDifference;
-use crate::rules::Term;
 use crate::schema::{
     Cause, ChangeKind, Classification, DiffRow, Embedded, Evidence, MaskReason, ReallyChanges, SettledBy,
     ShownValue, ValueType,
 };
-use crate::syntax::cursor::Cursor;
-use crate::syntax::embedded::read_container;
-use crate::syntax::yaml::{to_lossless_json, to_spelled_json};
 use json_diff::diagnostic::Problem;
 use json_diff::diff::{DiffSite, HIDDEN, NodePair, PairedElement, PathId, repeated_keys};
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
+use resource_diff::compare::Differences;
+use resource_diff::decide::SiteContext;
+use resource_diff::mismatch::may_hold_mismatch;
+use resource_diff::rules::Term;
+use resource_diff::syntax::cursor::Cursor;
+use resource_diff::syntax::embedded::read_container;
+use resource_diff::syntax::yaml::{to_lossless_json, to_spelled_json};
 use std::collections::BTreeSet;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -132,7 +132,7 @@ impl RowBuilder<'_> {
     pub(super) fn parsed_shape_row(&mut self, string: PathId, inner: &[DiffRow]) -> Option<DiffRow> {
         let edit = inner.iter().max_by_key(|row| (row.class.has_effect(), row.forces_replace))?;
         let site = DiffSite { path: string, kind: ChangeKind::Update };
-        let context = self.reviewed.decision().context_in(self.compared, site);
+        let context = self.reviewed.decision().sites.context_in(self.compared, site);
         let class = Classification::Same(SettledBy::Rule);
         let shape = AssessedDifference::new(context.path(), class, Cause::Layout, by_rule(&context, class));
 
@@ -204,7 +204,7 @@ impl RowBuilder<'_> {
 
     /// Opens two JSON strings that a `secret` rule for an inner path hides, so that their other edits show.
     fn open_around_secret(&self, site: DiffSite) -> Option<(Opening, Differences)> {
-        let context = self.reviewed.decision().context_in(self.compared, site);
+        let context = self.reviewed.decision().sites.context_in(self.compared, site);
         let [old, new] = self.reviewed.explained.masking.strings_around_secret(&context)?;
 
         let documents = json_documents([&old, &new])?;

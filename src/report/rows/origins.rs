@@ -3,13 +3,13 @@
 use super::labels::{ancestry, values_at};
 use super::{RowBuilder, ValueLocation};
 use crate::diagnostics::range;
-use crate::diff::compare::Differences;
-use crate::diff::decide::SiteContext;
-use crate::diff::equivalence::is_lossless_mismatch;
 use crate::schema::{Action, DiffRow, EnclosingString, Range, RowOrigin};
 use json_diff::diff::{DiffSite, PairId, PathId, PathPart, Side};
 use json_diff::json::NodeKind;
 use json_diff::path::{Path, Step};
+use resource_diff::compare::Differences;
+use resource_diff::decide::SiteContext;
+use resource_diff::mismatch::is_lossless_mismatch;
 
 impl RowBuilder<'_> {
     /// Adds the fields that only the rows of two documents have.

@@ -1,6 +1,6 @@
 //! In an IAM policy, a string is a list of one, and the order of a list means nothing.
 
-use crate::diff::equivalence::{MEMBER_ORDER, takes_policy_list};
+use crate::equivalence::{MEMBER_ORDER, takes_policy_list};
 use crate::schema::{Cause, DiffRow, Evidence, ReallyChanges, ShownValue, ValueType};
 use json_diff::json::{self, Document, Limits};
 use json_diff::path::{Path, PathSyntax, Step};

@@ -2,10 +2,10 @@
 
 use super::plain_settings::{is_locator, is_long_arn, is_plain_member, is_value_key, name_rank, plain_text};
 use crate::schema::ContextValue;
-use crate::syntax::cursor::Cursor;
 use json_diff::json::NodeKind;
 use json_diff::path::{Literal, Path, Step};
 use json_diff::sort::Order;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeMap;
 
 const MAX_CONTEXT: usize = 6;

@@ -1,11 +1,11 @@
 //! The values of a row.
 
-use crate::diff::decide::SiteContext;
 use crate::report::ReviewedResource;
 use crate::schema::{Cause, DiffRow, ReallyChanges, ShownValue};
-use crate::syntax::cursor::Cursor;
 use json_diff::json::NodeKind;
 use json_diff::kinds::ChangeKind;
+use resource_diff::decide::SiteContext;
+use resource_diff::syntax::cursor::Cursor;
 
 /// Deeper values are copied as they are written.
 const MAX_DEPTH: usize = 32;

@@ -4,14 +4,14 @@ use super::labels::PathLabel;
 use super::{RowFacts, row_of};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Action, Cause, ChangeKind, Classification, DiffRow, ReallyChanges};
-use crate::syntax::cursor::Cursor;
 use json_diff::path::{Path, Step};
+use resource_diff::syntax::cursor::Cursor;
 
 impl ReviewedResource {
     /// The values of a created or deleted manifest.
     pub(super) fn whole_object_rows(&self, facts: RowFacts) -> Option<Vec<DiffRow>> {
         let (action, document) = self.documents.lifecycle()?;
-        let rules = self.decision().differences.rules();
+        let rules = self.decision().sites.differences.rules();
 
         let mut rows = Vec::new();
         for path in listed_paths(Cursor::root(document)) {

@@ -6,15 +6,16 @@
 pub mod three_way;
 
 use super::explained_decision::ExplainedDecision;
-use crate::diff::decide::{Documents, OutcomeBuilder, ResourceDecision};
 use crate::explain::{Explanation, RuleSuggestion};
-use crate::rules::{EqualityWord, Term, has_equality};
 use crate::schema::{Grade, Outcome, SuggestedOutcomes};
+use crate::verdict::{Documents, ResourceDecision};
 use json_diff::diff::DiffSite;
 use json_diff::json::Document;
 use json_diff::path::Path;
 use json_diff::path_set::{PatternSet, Patterns};
 use json_diff::sort::Gather;
+use resource_diff::decide::OutcomeBuilder;
+use resource_diff::rules::{EqualityWord, Term, has_equality};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -59,9 +60,9 @@ impl ExplainedDecision {
             let is_accepted = |index: usize| suggestions[index].grade <= grade;
             let accepted: Vec<usize> = (0..suggestions.len()).filter(|index| is_accepted(*index)).collect();
             let mut remaining = self.remaining(documents, &ties, &accepted);
-            for ((decision, site), by) in self.decision.site_decisions().zip(&ties.settled_by) {
+            for ((decision, site), by) in self.decision.sites.site_decisions().zip(&ties.settled_by) {
                 if by.is_some_and(|by| !is_accepted(by)) {
-                    self.decision.add_to(&mut remaining.outcome, *decision, site);
+                    self.decision.sites.add_to(&mut remaining.outcome, *decision, site);
                 }
             }
             remaining.outcome(&self.decision, documents)
@@ -95,7 +96,7 @@ impl ExplainedDecision {
         let mut settled = vec![Vec::new(); suggestions.len()];
         // Differences that no accepted suggestion resolves.
         let mut waiting = Vec::new();
-        for ((decision, site), by) in self.decision.site_decisions().zip(&ties.settled_by) {
+        for ((decision, site), by) in self.decision.sites.site_decisions().zip(&ties.settled_by) {
             match by {
                 Some(by) if is_accepted[*by] => settled[*by].push((*decision, site)),
                 Some(_) => waiting.push((*decision, site)),
@@ -110,7 +111,7 @@ impl ExplainedDecision {
             let now = remaining.get_or_insert_with(|| {
                 let mut remaining = self.remaining(documents, &ties, &order);
                 for (decision, site) in &waiting {
-                    self.decision.add_to(&mut remaining.outcome, *decision, *site);
+                    self.decision.sites.add_to(&mut remaining.outcome, *decision, *site);
                 }
                 remaining
             });
@@ -118,7 +119,7 @@ impl ExplainedDecision {
 
             order.pop();
             for (decision, site) in &settled[index] {
-                self.decision.add_to(&mut now.outcome, *decision, *site);
+                self.decision.sites.add_to(&mut now.outcome, *decision, *site);
             }
             waiting.append(&mut settled[index]);
             if ties.is_tied[index] {
@@ -140,17 +141,17 @@ impl ExplainedDecision {
 
         let mut is_tied = vec![false; suggestions.len()];
         let is_by_position = self.decision.is_decided_by_position();
-        for ((decision, site), explained) in self.decision.site_decisions().zip(sites) {
+        for ((decision, site), explained) in self.decision.sites.site_decisions().zip(sites) {
             let nested = explained.group.map(|group| &groups[group].nested).or(explained.nested.as_ref());
             if let Some(index) = explained.suggestion {
                 is_tied[index] |= nested.is_some_and(|nested| nested.remaining > 0) || self.is_in_set(site);
                 is_tied[index] |=
-                    is_by_position && self.decision.differences.shifted_list(site.path).is_some();
+                    is_by_position && self.decision.sites.differences.shifted_list(site.path).is_some();
             }
 
             // If another suggestion's rule also matches this difference, mark all those suggestions as tied.
             if decision.has_effect() {
-                let matching_rules = patterns.meeting(&self.decision.context(site).path());
+                let matching_rules = patterns.meeting(&self.decision.sites.context(site).path());
                 let matching: Vec<usize> = matching_rules.into_iter().map(|rule| owners[rule]).collect();
                 if matching.iter().any(|index| Some(*index) != explained.suggestion) {
                     for index in matching.into_iter().chain(explained.suggestion) {
@@ -166,7 +167,7 @@ impl ExplainedDecision {
 
     /// Whether a site is inside a set element, where equality determines which elements are matched.
     fn is_in_set(&self, site: DiffSite) -> bool {
-        let differences = &self.decision.differences;
+        let differences = &self.decision.sites.differences;
         let mut is_in_set = false;
         differences.paths.up(differences.paths.parent(site.path), |above| {
             is_in_set |= has_equality(differences.rule_state(above).resolved.equalities(), EqualityWord::Set);
@@ -181,20 +182,20 @@ impl ExplainedDecision {
         let tied = accepted.iter().filter(|index| ties.is_tied[**index]);
         let rules = rules_of(tied.map(|index| &suggestions[*index]));
         let mut outcome = OutcomeBuilder::default();
-        let sites = || self.decision.site_decisions().zip(&ties.settled_by);
+        let sites = || self.decision.sites.site_decisions().zip(&ties.settled_by);
 
         let can_reuse_decisions = rules.is_empty() && !self.decision.is_decided_by_position();
         if can_reuse_decisions {
             for ((decision, site), _) in sites().filter(|(_, by)| by.is_none()) {
-                self.decision.add_to(&mut outcome, *decision, site);
+                self.decision.sites.add_to(&mut outcome, *decision, site);
             }
             return Remaining { reevaluated: None, outcome };
         }
 
         let settled = sites().filter(|(_, by)| by.is_some());
         let settled: BTreeSet<Path> =
-            settled.map(|((_, site), _)| self.decision.context(site).path()).gather();
-        let rules = Rc::new(self.decision.differences.rules().behind(rules));
+            settled.map(|((_, site), _)| self.decision.sites.context(site).path()).gather();
+        let rules = Rc::new(self.decision.sites.differences.rules().behind(rules));
         let reevaluated = ResourceDecision::new(
             documents,
             rules,
@@ -202,9 +203,11 @@ impl ExplainedDecision {
             Rc::clone(&self.decision.plan_metadata),
         );
 
-        for (decision, site) in reevaluated.site_decisions().filter(|(decision, _)| decision.has_effect()) {
-            if !settled.contains(&reevaluated.context(site).path()) {
-                reevaluated.add_to(&mut outcome, *decision, site);
+        for (decision, site) in
+            reevaluated.sites.site_decisions().filter(|(decision, _)| decision.has_effect())
+        {
+            if !settled.contains(&reevaluated.sites.context(site).path()) {
+                reevaluated.sites.add_to(&mut outcome, *decision, site);
             }
         }
         Remaining { reevaluated: Some(reevaluated), outcome }
@@ -228,8 +231,8 @@ impl Remaining {
 mod tests {
     use super::super::explained_decision::DisplayContext;
     use super::*;
-    use crate::diff::decide::PairRules;
     use crate::schema::Options;
+    use crate::verdict::PairRules;
     use json_diff::json::Limits;
 
     fn explained(old: &str, new: &str) -> (Documents, ExplainedDecision) {
@@ -258,8 +261,12 @@ mod tests {
             let (documents, explained) = explained(old, new);
             let suggestions = &explained.explanation().suggestions;
             let reevaluated = |count: usize| {
-                let rules =
-                    explained.decision.differences.rules().behind(rules_of(suggestions[..count].iter()));
+                let rules = explained
+                    .decision
+                    .sites
+                    .differences
+                    .rules()
+                    .behind(rules_of(suggestions[..count].iter()));
                 let plan_metadata = Rc::clone(&explained.decision.plan_metadata);
                 let reevaluated = ResourceDecision::new(
                     &documents,

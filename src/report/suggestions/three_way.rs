@@ -1,12 +1,12 @@
 //! Suggests rules that equate remote and new values, and verifies each with a three-way comparison.
 
 use super::rules_of;
-use crate::diff::decide::{ResourceDecision, ThreeSides, ThreeWay, combined_outcome};
 use crate::explain::{Explanation, RuleSuggestion};
 use crate::report::differences::AssessedDifference;
 use crate::report::explained_decision::{DisplayContext, ExplainedDecision};
 use crate::report::findings::described_suggestion;
 use crate::schema::{FieldAction, Finding, Grade, Outcome, ReallyChanges};
+use crate::verdict::{ResourceDecision, ThreeSides, ThreeWay, combined_outcome};
 use indexmap::IndexMap;
 use json_diff::diff::PathId;
 use json_diff::path::Path;
@@ -162,7 +162,7 @@ fn candidates(three_way: &ThreeWay, display: &DisplayContext) -> Vec<RuleCandida
 /// For each path, the first suggestion at or below it.
 fn first_suggestions(explained: &ExplainedDecision) -> BTreeMap<PathId, &RuleSuggestion> {
     let Explanation { sites, suggestions, .. } = explained.explanation();
-    let differences = &explained.decision.differences;
+    let differences = &explained.decision.sites.differences;
 
     let mut by_path = BTreeMap::new();
     for (difference, site) in differences.all.iter().zip(sites) {
@@ -230,7 +230,7 @@ fn outcome_with(sides: &ThreeSides, accepted: &[&RuleSuggestion]) -> Outcome {
 
 /// Reevaluates with suggestions accepted.
 fn accepting<'s>(sides: &ThreeSides, accepted: impl Iterator<Item = &'s RuleSuggestion>) -> ThreeWay {
-    let rules = Rc::new(sides.local.differences.rules().behind(rules_of(accepted)));
+    let rules = Rc::new(sides.local.sites.differences.rules().behind(rules_of(accepted)));
     let ResourceDecision { options, plan_metadata, .. } = &**sides.local;
     let local = ResourceDecision::new(sides.documents, rules, options.clone(), Rc::clone(plan_metadata));
     sides.three_way.decide_again(sides.documents, &Rc::new(local))

@@ -12,10 +12,10 @@ use super::values::transition::{
 use super::values::value::Expr;
 use crate::model::Truth;
 use crate::schema::Action;
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::{DEFAULT_STACK, PlanBuilder};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Limits};
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

@@ -3,10 +3,10 @@
 use super::types::profile::PROFILE;
 use super::{change_set, text};
 use crate::schema::Format;
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::reader::{
     DocumentUnit, Hint, PlanReader, TextReader, ToolFormats, has_line_starting,
 };
+use resource_diff::syntax::cursor::Cursor;
 
 const CHANGE_SET: PlanReader = PlanReader {
     format: Format::CloudFormationChangeSet,

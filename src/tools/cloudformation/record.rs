@@ -1,6 +1,6 @@
 //! Navigates a change set. The API spells its keys as in `ResourceChange`, and the console as in `resourceChange`.
 
-use crate::syntax::cursor::Cursor;
+use resource_diff::syntax::cursor::Cursor;
 use std::borrow::Cow;
 
 /// An object whose members are looked up by their names in the API.

@@ -4,10 +4,10 @@ use super::decode::is_misdecoded;
 use super::terminal::{
     strip_ansi, strip_build_step, strip_damaged_ansi, strip_numbered, strip_shape, strip_timestamp,
 };
-use crate::syntax::cursor::Cursor;
 use indexmap::IndexMap;
 use json_diff::diagnostic::Span;
 use json_diff::json::{self, Limits};
+use resource_diff::syntax::cursor::Cursor;
 use std::borrow::Cow;
 use std::cell::Cell;
 

@@ -6,9 +6,9 @@ use super::log::Prefix;
 use super::text_plan::TextPlan;
 use crate::model::{Plan, ToolProfile};
 use crate::schema::{Confidence, DetectedFormat, Format};
-use crate::syntax::cursor::Cursor;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json;
+use resource_diff::syntax::cursor::Cursor;
 
 pub type ShapeTest = fn(Cursor) -> bool;
 

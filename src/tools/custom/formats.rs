@@ -4,8 +4,8 @@ use super::profile::PROFILE;
 use super::stated::action_named;
 use super::{pairs, printed_diff};
 use crate::schema::Format;
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::reader::{DocumentUnit, PlanReader, ToolFormats};
+use resource_diff::syntax::cursor::Cursor;
 
 pub static FORMATS: ToolFormats = ToolFormats {
     description: Some("a list of {\"old\", \"new\"}"),

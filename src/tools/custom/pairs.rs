@@ -6,7 +6,6 @@ use super::stated::StatedPlan;
 use super::versions::link_versions;
 use crate::model::{ChangeValues, Dependency, OldObject, ResourceChange, Section, SideSpans};
 use crate::schema::{Action, LinkKind, Stated};
-use crate::syntax::cursor::Cursor;
 use crate::tools::cloudformation::values::facts::TypeBehavior;
 use crate::tools::common::builder::PlanBuilder;
 use crate::tools::pulumi::state::{members, unknown};
@@ -14,6 +13,7 @@ use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::NodeKind;
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value::signature;
+use resource_diff::syntax::cursor::Cursor;
 use std::rc::Rc;
 
 /// Keys that name a resource, by priority.

@@ -5,9 +5,9 @@
 
 use super::profile::PROFILE;
 use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, Section, SideSpans};
+use crate::parsing::Syntax;
+use crate::parsing::literal::{PrintedValue, parse_prefix};
 use crate::schema::Format;
-use crate::syntax::Syntax;
-use crate::syntax::literal::{PrintedValue, parse_prefix};
 use crate::tools::common::builder::PlanBuilder;
 use crate::tools::common::text_plan::UNKNOWN;
 use json_diff::diagnostic::{Code, Span};

@@ -1,9 +1,9 @@
 //! Recognizes an entry whose sides are not where the reader looks for them. Read as it stands, it could hide a replacement.
 
-use crate::syntax::cursor::Cursor;
-use crate::syntax::embedded::holds_json_object;
 use crate::tools::common::builder::PlanBuilder;
 use json_diff::json::{self, Document, Limits};
+use resource_diff::syntax::cursor::Cursor;
+use resource_diff::syntax::embedded::holds_json_object;
 use std::collections::BTreeSet;
 
 const SIDES: [&str; 2] = ["old", "new"];

@@ -2,12 +2,12 @@
 
 use crate::model::OldObject;
 use crate::schema::Action;
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
 use crate::tools::pulumi::formats::step_action;
 use json_diff::diagnostic::Code;
 use json_diff::json::NodeKind;
 use json_diff::path::{Path, PathSyntax};
+use resource_diff::syntax::cursor::Cursor;
 
 const ACTION_ALIASES: [(&str, Action); 2] = [("destroy", Action::Delete), ("noop", Action::NoOp)];
 

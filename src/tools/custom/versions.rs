@@ -3,11 +3,11 @@
 use crate::model::{ChangeValues, ResourceChange};
 use crate::providers::routine::{RoutineType, set_attribute};
 use crate::schema::Action;
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
 use crate::tools::common::versions::{VersionCandidate, pair_versions};
 use json_diff::json::Document;
 use json_diff::sort::Gather;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeMap;
 
 /// Links each deleted version to its successor, among the changes from index `first` on.

@@ -5,11 +5,11 @@ use super::profile::PROFILE;
 use super::rule_file::databricks_path;
 use crate::model::{ChangeValues, Dependency, ResourceChange, Section, Settings, SideSpans, StatedChange};
 use crate::schema::{Action, LinkKind, Stated};
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
 use json_diff::diagnostic::{Code, Span};
 use json_diff::json::NodeKind;
 use json_diff::sort::Gather;
+use resource_diff::syntax::cursor::Cursor;
 use std::rc::Rc;
 
 const ACTIONS: [(&str, Action); 9] = [

@@ -60,7 +60,7 @@ pub fn read(reader: &mut RuleFileReader, text: &str) {
             let message = "`resources` must be an object that maps types to rules";
             reader.report(Code::RuleFileKey, message.to_owned());
         }
-        None => resource(reader, crate::rules::ANY_TYPE, root, comments_of("")),
+        None => resource(reader, resource_diff::rules::ANY_TYPE, root, comments_of("")),
     }
 }
 

@@ -1,8 +1,8 @@
 //! Helm's annotations, and its output that is no stream of manifests.
 
-use crate::syntax::cursor::Cursor;
 use json_diff::diagnostic::Problem;
 use json_diff::json::{self, ParseFailure};
+use resource_diff::syntax::cursor::Cursor;
 
 const HOOK: &str = "helm.sh/hook";
 

@@ -8,11 +8,12 @@ pub use stream::{
 };
 
 use crate::providers::facts::kubernetes::built_in_kind;
-use crate::rules::{Rules, SERVER_FIELD, Scope, Term, Word};
-use crate::syntax::cursor::Cursor;
+use crate::providers::server_fields::SERVER_FIELD;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
+use resource_diff::rules::{Rules, Scope, Term, Word};
+use resource_diff::syntax::cursor::Cursor;
 use std::rc::Rc;
 use std::sync::LazyLock;
 

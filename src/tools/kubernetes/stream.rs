@@ -12,8 +12,8 @@
 use super::helm::{hook_events, is_hook};
 use super::{is_list, is_manifest, is_object};
 use crate::providers::facts::kubernetes::{is_live_object, namespace_of};
-use crate::syntax::cursor::{Cursor, documents};
 use json_diff::json::{Document, NodeKind};
+use resource_diff::syntax::cursor::{Cursor, documents};
 use std::collections::BTreeMap;
 
 /// The group from which Deployments, Ingresses and other kinds have moved.

@@ -3,11 +3,11 @@
 use super::state::members;
 use crate::model::{LoggedCall, SideSpans};
 use crate::schema::{CallEnd, ProviderMethod};
-use crate::syntax::cursor::{Cursor, documents};
 use crate::tools::common::builder::PlanBuilder;
 use indexmap::IndexMap;
 use json_diff::diagnostic::Code;
 use json_diff::path::{Path, Step};
+use resource_diff::syntax::cursor::{Cursor, documents};
 
 /// The service that handles resource calls.
 const PROVIDER: &str = "/pulumirpc.ResourceProvider/";

@@ -4,10 +4,10 @@ use super::stacks::STACK;
 use super::urn;
 use crate::model::ResourceChange;
 use crate::schema::Action;
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
 use indexmap::IndexSet;
 use json_diff::diagnostic::{Code, Problem, Span};
+use resource_diff::syntax::cursor::Cursor;
 use std::rc::Rc;
 
 const MAX_NAMED: usize = 5;

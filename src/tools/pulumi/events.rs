@@ -4,10 +4,10 @@ use super::errors::{RunErrors, distrust_protection, is_error};
 use super::preview::{PARTIAL_PREVIEW, counts_more, warns_of_partial_preview};
 use super::step::{PreviewStep, Spelling, Steps};
 use super::unchecked::UncheckedUpdates;
-use crate::syntax::cursor::{Cursor, documents};
 use crate::tools::common::builder::PlanBuilder;
 use json_diff::diagnostic::Code;
 use json_diff::json::NodeKind;
+use resource_diff::syntax::cursor::{Cursor, documents};
 use std::collections::BTreeMap;
 
 /// Adds the steps of an engine event stream to the plan, and reports a failed or incomplete run.

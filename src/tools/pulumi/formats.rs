@@ -5,9 +5,9 @@ use super::stack_export::deployment;
 use super::text::detailed_diff;
 use super::{events, grpc_log, preview, step, text, urn};
 use crate::schema::{Action, Format};
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::reader::{DocumentUnit, Hint, PlanReader, TextReader, ToolFormats};
 use json_diff::json::{self, Limits};
+use resource_diff::syntax::cursor::Cursor;
 
 pub static FORMATS: ToolFormats = ToolFormats {
     description: Some("pulumi preview (text or --json), Pulumi engine events and provider logs"),

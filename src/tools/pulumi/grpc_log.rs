@@ -10,11 +10,11 @@ use super::state::{members, unchanged, unknown};
 use super::urn::type_in;
 use crate::model::{ChangeValues, ResourceChange, Section, SideSpans};
 use crate::schema::{Action, CallEnd, ProviderMethod, ReplaceOrder, Stated};
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
 use crate::tools::pulumi::engine::{DiffChanges, DiffResponse, DiffResult};
 use json_diff::diagnostic::Code;
 use json_diff::path::{Path, Step};
+use resource_diff::syntax::cursor::Cursor;
 use std::rc::Rc;
 
 /// Adds a change for each resource that has provider calls.

@@ -3,10 +3,10 @@
 use super::errors::{RunErrors, distrust_protection, is_error};
 use super::step::{PreviewStep, Spelling, Steps};
 use super::unchecked::UncheckedUpdates;
-use crate::syntax::cursor::{Cursor, documents};
 use crate::tools::common::builder::PlanBuilder;
 use json_diff::diagnostic::Code;
 use json_diff::sort::Gather;
+use resource_diff::syntax::cursor::{Cursor, documents};
 use std::collections::BTreeSet;
 
 /// Stands for the provider's own warning, which may hold secrets.

@@ -7,13 +7,13 @@ use super::state::{
 };
 use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, Section, SideSpans};
 use crate::schema::{Action, Format, Stated};
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
 use crate::tools::common::extract::with_marks;
 use crate::tools::common::skipped_keys::is_skipped;
 use indexmap::IndexMap;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{self, Document, Limits, Source};
+use resource_diff::syntax::cursor::Cursor;
 
 /// The number of leading bytes searched for an export's top-level key.
 const HEAD: usize = 2_000;

@@ -8,13 +8,13 @@ use crate::model::{
     ChangeValues, Dependency, OldObject, ProviderChange, ResourceChange, Section, Settings, SideSpans,
 };
 use crate::schema::LinkKind;
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
 use json_diff::diagnostic::Span;
 use json_diff::json;
 use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::pulumi_value::{self, signature};
 use json_diff::sort::Gather;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Part of every unknown sentinel, because all are version 4 UUIDs.

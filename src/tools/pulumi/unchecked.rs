@@ -7,8 +7,8 @@ use super::errors::NamedResources;
 use super::urn;
 use crate::model::ResourceChange;
 use crate::schema::Action;
-use crate::syntax::cursor::Cursor;
 use json_diff::diagnostic::{Code, Problem};
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeSet;
 
 /// The entry in `happens.reasons`.

@@ -4,11 +4,11 @@
 use crate::model::address::{WantedInstance, instances, without_instances};
 use crate::model::{ChangeValues, Dependency, ResourceChange};
 use crate::schema::LinkKind;
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
 use indexmap::IndexMap;
 use json_diff::json::{Document, NodeKind};
 use json_diff::sort::Gather;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeSet;
 
 /// Shorter values can occur inside another string by coincidence.

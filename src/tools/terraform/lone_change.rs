@@ -4,11 +4,11 @@ use super::profile::{PROFILE, UNKNOWN_ADDRESS};
 use super::{plan, secrets};
 use crate::model::{Plan, ResourceChange, Section};
 use crate::schema::Format;
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
 use crate::tools::common::extract::ExtractedDocuments;
 use json_diff::diagnostic::Code;
 use json_diff::json::Limits;
+use resource_diff::syntax::cursor::Cursor;
 
 /// The keys that distinguish it from any other object with `before` and `after`.
 const OWN_KEYS: [&str; 5] =

@@ -3,7 +3,7 @@
 //! If the root calls `./modules/web` and `./modules/app`, and that one calls `../web`, both calls of `web`
 //! have the location `modules/web`.
 
-use crate::syntax::cursor::Cursor;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeSet;
 
 #[derive(Default)]

@@ -8,7 +8,7 @@ use super::written::expressions;
 use crate::model::address::{WantedInstance, parts, without_instances};
 use crate::model::{AttributeTrace, DependsOn, ModuleInputs, TracedOrigin};
 use crate::schema::{EditSource, EditSourceKind};
-use crate::syntax::cursor::Cursor;
+use resource_diff::syntax::cursor::Cursor;
 
 /// The limit on references followed per attribute.
 const MAX_FOLLOWED: usize = 100;

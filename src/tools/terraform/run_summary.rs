@@ -11,10 +11,10 @@
 //! Errors go to standard error, so in a log of standard output, this is the only trace of a unit that failed.
 
 use super::unit_list::UnitList;
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::extract::ExtractedDocuments;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{self, Document};
+use resource_diff::syntax::cursor::Cursor;
 
 const HEADING: &str = "Run Summary";
 

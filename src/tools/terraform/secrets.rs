@@ -4,11 +4,11 @@
 use super::state;
 use crate::providers::quirks::UNMARKED_SECRETS;
 use crate::secret_names::plain_attribute;
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
 use json_diff::diagnostic::Span;
 use json_diff::json::Document;
 use json_diff::path::{Path, Step};
+use resource_diff::syntax::cursor::Cursor;
 
 /// The attributes that are known to be secret for a resource type, for input that may not mark them.
 pub fn of_type(r#type: &str) -> impl Iterator<Item = Path> + use<> {

@@ -3,13 +3,13 @@
 //! A path keeps its list index only if the marked element cannot be compared with one at an unmarked index. Otherwise the index
 //! becomes a wildcard, which also hides the siblings.
 
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
 use json_diff::diagnostic::Span;
 use json_diff::diff::{DocumentRefs, pair_by_content};
 use json_diff::json::{self, NodeKind};
 use json_diff::path::{Path, Step};
 use json_diff::sort::{Gather, Order};
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeSet;
 
 /// Each mark searches its list, so more marks or elements than this get wildcards.

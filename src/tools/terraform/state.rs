@@ -1,9 +1,9 @@
 //! Lists the resources in a plan's state without parsing their values.
 
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
 use json_diff::diagnostic::Span;
 use json_diff::json::{self, Document};
+use resource_diff::syntax::cursor::Cursor;
 
 /// Skims a state's outputs and resources.
 pub fn outline(builder: &PlanBuilder, state: Span) -> Option<Document> {

@@ -6,13 +6,13 @@ use crate::model::address::without_instances;
 use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, Section, SideSpans};
 use crate::schema::{Action, Format, Stated};
 use crate::secret_names::plain_attribute;
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::{DEFAULT_STACK, PlanBuilder};
 use crate::tools::common::extract::with_marks;
 use indexmap::IndexMap;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{self, Decimal, Limits, NO_MARKS, NodeKind, Source};
 use json_diff::path::{Path, Step};
+use resource_diff::syntax::cursor::Cursor;
 
 /// The number of leading bytes searched for a state's top-level keys.
 const HEAD_LENGTH: usize = 4_000;

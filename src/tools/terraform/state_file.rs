@@ -1,11 +1,11 @@
 //! Lists the objects of a state: a version 4 `.tfstate` file, or its `terraform show -json` form.
 
 use crate::providers::quirks::UNMARKED_SECRETS;
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
 use indexmap::IndexMap;
 use json_diff::diagnostic::Code;
 use json_diff::json::{NodeKind, quoted};
+use resource_diff::syntax::cursor::Cursor;
 
 pub struct StateObject<'d> {
     pub address: String,

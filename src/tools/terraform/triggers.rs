@@ -4,9 +4,9 @@ use super::state;
 use crate::model::address::without_instances;
 use crate::model::{Dependency, ResourceChange};
 use crate::schema::{Action, LinkKind};
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
 use json_diff::sort::Gather;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Transitive dependencies, by resource name.

@@ -2,9 +2,9 @@
 
 use crate::model::address::is_around;
 use crate::model::{Settings, WrittenResource};
-use crate::syntax::cursor::Cursor;
 use json_diff::json::NodeKind;
 use json_diff::sort::Gather;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

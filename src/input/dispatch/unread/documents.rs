@@ -5,10 +5,10 @@ use super::kind::UnreadKind;
 use super::scanner::UnreadScanner;
 use crate::model::{Segment, SegmentStatus};
 use crate::schema::Action;
-use crate::syntax::cursor::Cursor;
 use crate::tools::cloudformation;
 use crate::tools::common::extract::ExtractedDocuments;
 use json_diff::diagnostic::Span;
+use resource_diff::syntax::cursor::Cursor;
 
 /// The members in which structured logs store a command's output.
 const OUTPUT_KEYS: [&str; 4] = ["msg", "log", "stdout", "stderr"];

@@ -13,11 +13,11 @@ use crate::input::excerpt::pair::{Excerpt, ExcerptPair, InputObject, UnreadPart,
 use crate::input::excerpt::secrets;
 use crate::schema::Input;
 use crate::secret_names::NameKind;
-use crate::syntax::{Annotations, point};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, Limits, ParseFailure, Source, quoted};
 use json_diff::pulumi_value;
 use json_diff::sort::Gather;
+use resource_diff::syntax::{Annotations, point};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

@@ -6,9 +6,9 @@
 use super::comments::YamlComment;
 use super::hunks::HunkLine;
 use super::hunks::Unread;
-use crate::syntax::literal::{self, tokens};
-use crate::syntax::{Annotations, yaml};
+use crate::parsing::literal::{self, tokens};
 use json_diff::json::{self, Limits};
+use resource_diff::syntax::{Annotations, yaml};
 use std::ops::Range;
 
 const IN_TEXT: Unread = "a changed line is inside a multi-line string, or is neither JSON nor YAML";

@@ -30,10 +30,11 @@ mod tree;
 pub use outside::outside_hunks;
 
 use super::pair::ExcerptPair;
-use crate::syntax::{Annotations, have_conflict};
+use crate::parsing::have_conflict;
 use documents::read_documents;
 use hunks::Hunk;
 use json_diff::json::{Limits, ParseFailure, Source};
+use resource_diff::syntax::Annotations;
 use split::{LineDiff, plain_lines};
 use tree::HunkTrees;
 

@@ -2,10 +2,10 @@
 
 use super::read::with_decoded;
 use crate::providers::quirks::fold_name;
-use crate::syntax::cursor::Cursor;
 use json_diff::json::NodeKind;
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value::has_opaque;
+use resource_diff::syntax::cursor::Cursor;
 
 /// No provider nests a policy deeper in its attribute.
 const MAX_DEPTH: usize = 6;

@@ -23,11 +23,11 @@ mod tests;
 mod warnings;
 
 use crate::model::Truth;
-use crate::syntax::cursor::Cursor;
 pub use documents::{PolicyPair, is_policy, policy_pairs};
 use json_diff::sort::Order;
 pub use pattern::is_broad_action;
 use read::{Policy, Statement, Symbols};
+use resource_diff::syntax::cursor::Cursor;
 use search::RequestSearch;
 use warnings::Gain;
 pub use warnings::Warning;

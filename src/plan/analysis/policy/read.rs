@@ -2,11 +2,11 @@
 
 use super::pattern::{Pattern, Token, is_broad_action};
 use crate::model::{HIDDEN, is_marker};
-use crate::syntax::cursor::Cursor;
-use crate::syntax::embedded::holds_json_object;
 use json_diff::json::{self, Limits, NodeKind, quoted};
 use json_diff::pulumi_value::has_opaque;
 use json_diff::sort::Order;
+use resource_diff::syntax::cursor::Cursor;
+use resource_diff::syntax::embedded::holds_json_object;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How plans print a value that they do not show.

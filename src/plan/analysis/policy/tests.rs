@@ -2,11 +2,11 @@
 
 use super::{Access, PolicyComparison, compare_policies};
 use crate::model::HIDDEN;
-use crate::syntax::cursor::Cursor;
 use json_diff::json::{self, Limits};
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use proptest::test_runner::RngSeed;
+use resource_diff::syntax::cursor::Cursor;
 use serde_json::{Value, json};
 
 fn compare(old: &Value, new: &Value) -> PolicyComparison {

@@ -2,7 +2,7 @@
 //! defaults are in `data/providers/kubernetes-api.json`.
 
 use super::field::{AddedValues, Field, is_live_object};
-use crate::syntax::cursor::Cursor;
+use resource_diff::syntax::cursor::Cursor;
 
 const CPU_METRIC: &str = r#"[{"type":"Resource","resource":{"name":"cpu","target":{"type":"Utilization","averageUtilization":80}}}]"#;
 const SCALE_UP: &str =

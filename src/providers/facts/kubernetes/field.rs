@@ -1,10 +1,10 @@
 //! Navigates a live object and its manifest together, and collects the values that the manifest need not have.
 
-use crate::normalize::quantity_in_base_units;
-use crate::syntax::cursor::Cursor;
 use json_diff::json::NodeKind;
 use json_diff::path::{Literal, Step};
 use json_diff::sort::Gather;
+use resource_diff::normalize::quantity_in_base_units;
+use resource_diff::syntax::cursor::Cursor;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 

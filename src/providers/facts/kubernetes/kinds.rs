@@ -1,6 +1,6 @@
 //! The scope of the built-in kinds, and the data that they store.
 
-use crate::syntax::cursor::Cursor;
+use resource_diff::syntax::cursor::Cursor;
 use serde_json::Value;
 use std::sync::LazyLock;
 

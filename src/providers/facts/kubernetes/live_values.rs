@@ -5,11 +5,11 @@
 
 use super::field::{AddedValues, Field, identity};
 use super::merging::{ListMerge, list_merge, retains_keys};
-use crate::rules::STEPS;
-use crate::syntax::cursor::Cursor;
 use json_diff::json::NodeKind;
 use json_diff::path::{Path, Step};
 use json_diff::sort::Gather;
+use resource_diff::rules::STEPS;
+use resource_diff::syntax::cursor::Cursor;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 

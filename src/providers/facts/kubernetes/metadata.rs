@@ -2,7 +2,7 @@
 
 use super::field::{AddedValues, Field};
 use super::kinds::is_cluster_scoped;
-use crate::syntax::cursor::Cursor;
+use resource_diff::syntax::cursor::Cursor;
 use std::sync::LazyLock;
 
 /// The names of annotations, labels and finalizers that users do not write themselves.

@@ -11,8 +11,6 @@ mod metadata;
 
 use super::stated_type::StatedType;
 use super::table::{Attribute, Trait, TypeFacts};
-use crate::rules::{EqualityWord, Rules, Scope, Term, Word};
-use crate::syntax::cursor::Cursor;
 pub use field::is_live_object;
 use field::{AddedValues, Field};
 use json_diff::json::{Document, NodeKind};
@@ -21,6 +19,8 @@ pub use kinds::{built_in_kind, is_cluster_scoped, stored_data};
 pub use live_values::LiveOrigin;
 use live_values::{KeyedList, LiveOnlyValues};
 pub use metadata::{added_namespace, is_autonamed, namespace_of};
+use resource_diff::rules::{EqualityWord, Rules, Scope, Term, Word};
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeMap;
 
 /// The table's entry for any other kind. It covers only the metadata.

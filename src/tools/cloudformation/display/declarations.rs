@@ -10,7 +10,6 @@
 
 use crate::credentials::is_distinctive;
 use crate::secret_names::NameKind;
-use crate::syntax::UNQUOTED;
 use crate::tools::cloudformation::secrets::masks::{DeclarationMasks, Mask, PLACEHOLDER};
 use crate::tools::cloudformation::types::bookkeeping::is_cdk_declaration;
 use crate::tools::cloudformation::values::calls::with_calls;
@@ -19,6 +18,7 @@ use crate::tools::cloudformation::values::value::{Expr, Label};
 use crate::tools::cloudformation::values::written::{LeafPair, leaves};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::path::{Path, Step};
+use resource_diff::syntax::UNQUOTED;
 
 /// The most values that the notes on one declaration list. The rest are counted.
 const MAX_NOTES: usize = 20;

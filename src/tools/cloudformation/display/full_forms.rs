@@ -4,12 +4,12 @@
 //! JSON, in which later stages can still find sensitive keys: `{"${FindInMap(Images, AWS::Region)}": {"eu-west-1": "ami-1"}}`.
 
 use crate::model::Truth;
-use crate::syntax::embedded::{holds_json, read_container};
 use crate::tools::cloudformation::values::difference::Differ;
 use crate::tools::cloudformation::values::parameters::StackParameters;
 use crate::tools::cloudformation::values::ssm;
 use crate::tools::cloudformation::values::value::{Expr, Label};
 use json_diff::json;
+use resource_diff::syntax::embedded::{holds_json, read_container};
 
 /// Shorter secrets are too common to hide wherever they occur.
 const MIN_SECRET_LENGTH: usize = 4;

@@ -4,7 +4,6 @@
 //! construct paths comparable, so the clues repeat until they find nothing new.
 
 use super::predict::replacement;
-use crate::diagnostics::listed;
 use crate::model::{ATTRIBUTES, Rename, Truth};
 use crate::providers::routine::RoutineType;
 use crate::schema::{Action, Grade};
@@ -14,6 +13,7 @@ use crate::tools::cloudformation::values::transition::{Definition, Transition, T
 use crate::tools::cloudformation::values::value::{Expr, split_reference};
 use indexmap::IndexMap;
 use json_diff::diagnostic::{Code, Problem};
+use resource_diff::name_list::listed;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Twice the resource quota of a stack. Each fix lists every rename, so this bounds the report.

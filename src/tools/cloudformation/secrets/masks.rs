@@ -4,7 +4,6 @@
 
 use crate::credentials::{CredentialSearch, credentials_in, looks_generated};
 use crate::secret_names::{NameKind, is_value_of_secret};
-use crate::syntax::cursor::Cursor;
 use crate::tools::cloudformation::values::calls::with_calls;
 use crate::tools::cloudformation::values::facts::TypeBehavior;
 use crate::tools::cloudformation::values::parameters::StackParameters;
@@ -12,6 +11,7 @@ use crate::tools::cloudformation::values::transition::Declaration;
 use crate::tools::cloudformation::values::value::Expr;
 use crate::tools::cloudformation::values::written::{LeafPair, leaves};
 use json_diff::json::{self, Limits};
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeSet;
 
 /// Takes the place of a masked value inside one that is shown whole.

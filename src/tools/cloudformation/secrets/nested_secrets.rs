@@ -9,12 +9,12 @@
 use super::joined_credentials::alternatives;
 use super::masks::uses_parameter;
 use super::no_echo::without_conditions;
-use crate::syntax::cursor::Cursor;
 use crate::tools::cloudformation::values::calls::with_calls;
 use crate::tools::cloudformation::values::parameters::{NestedSecret, StackParameters};
 use crate::tools::cloudformation::values::transition::Transition;
 use crate::tools::cloudformation::values::value::Expr;
 use json_diff::path::{Path, Step};
+use resource_diff::syntax::cursor::Cursor;
 
 /// The parameters whose values a parent stack must hide.
 pub fn secret_parameters(templates: [Cursor; 2], parameters: &StackParameters) -> Vec<String> {

@@ -1,15 +1,15 @@
 //! Traces changed properties to the mappings, conditions and parameters that the update edits.
 
-use crate::diagnostics::listed;
 use crate::model::Truth;
 use crate::schema::Action;
-use crate::syntax::cursor::Cursor;
 use crate::tools::cloudformation::display::declarations::ChangedDeclaration;
 use crate::tools::cloudformation::values::parameters::{StackArguments, StackParameters};
 use crate::tools::cloudformation::values::transition::{Declaration, Definition, TemplateEdit, Transitions};
 use crate::tools::cloudformation::values::value::Expr;
 use crate::tools::cloudformation::values::written::changed_entries;
 use json_diff::diagnostic::{Code, Problem};
+use resource_diff::name_list::listed;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The key under which a resource's uses of its own condition are recorded.

@@ -1,14 +1,14 @@
 //! Evaluates the expressions of one template.
 
 use crate::providers::quirks::may_hold_json;
-use crate::syntax::UNQUOTED;
-use crate::syntax::cursor::Cursor;
 use crate::tools::cloudformation::values::functions;
 use crate::tools::cloudformation::values::parameters::Bindings;
 use crate::tools::cloudformation::values::transition::{Declaration, TemplateEdit};
 use crate::tools::cloudformation::values::value::{Expr, Label, MAX_DEPTH, MappingLookup, NODE_SIZE};
 use indexmap::IndexMap;
 use json_diff::json::NodeKind;
+use resource_diff::syntax::UNQUOTED;
+use resource_diff::syntax::cursor::Cursor;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 

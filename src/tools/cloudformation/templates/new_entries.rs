@@ -12,12 +12,12 @@
 
 use super::evaluate::Evaluator;
 use crate::model::Truth;
-use crate::syntax::cursor::Cursor;
 use crate::tools::cloudformation::OLD;
 use crate::tools::cloudformation::values::parameters::{StackArguments, StackParameters};
 use crate::tools::cloudformation::values::transition::Declaration;
 use crate::tools::cloudformation::values::value::Expr;
 use crate::tools::cloudformation::values::written::changed_section;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeSet;
 
 /// The name of a lookup's mapping, or one of its two keys.

@@ -1,13 +1,13 @@
 //! Names the parameters that could settle a possible replacement or deletion.
 
 use super::update::StackUpdate;
-use crate::diagnostics::listed;
 use crate::model::Truth;
 use crate::schema::Action;
 use crate::tools::cloudformation::values::difference::Differ;
 use crate::tools::cloudformation::values::transition::Transition;
 use crate::tools::cloudformation::values::value::Expr;
 use json_diff::diagnostic::{Code, Problem};
+use resource_diff::name_list::listed;
 use std::collections::BTreeSet;
 
 pub fn note(update: &StackUpdate, differ: Differ) -> Option<Problem> {

@@ -9,7 +9,6 @@ use super::sam;
 use super::sections::changed_declarations;
 use super::template::Template;
 use super::update::{OutputChanges, StackUpdate};
-use crate::diagnostics::listed;
 use crate::model::{Plan, Truth};
 use crate::schema::{Action, Format, RemovedProtection};
 use crate::tools::cloudformation::display::declarations::ChangedDeclaration;
@@ -32,6 +31,7 @@ use crate::tools::common::builder::{DEFAULT_STACK, PlanBuilder};
 use crate::tools::common::extract::with_marks;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::Limits;
+use resource_diff::name_list::listed;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 

@@ -7,10 +7,10 @@
 //! ```
 
 use super::template::entries;
-use crate::syntax::cursor::Cursor;
 use crate::tools::cloudformation::values::calls::is_function;
 use indexmap::IndexMap;
 use json_diff::json::{self, NodeKind, quoted};
+use resource_diff::syntax::cursor::Cursor;
 
 pub const TRANSFORM: &str = "AWS::Serverless-2016-10-31";
 

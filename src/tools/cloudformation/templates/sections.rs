@@ -4,7 +4,6 @@ use super::edits::EditUsers;
 use super::update::StackUpdate;
 use super::{sam, transforms};
 use crate::schema::Action;
-use crate::syntax::cursor::Cursor;
 use crate::tools::cloudformation::display::declarations::ChangedDeclaration;
 use crate::tools::cloudformation::secrets::masks::DeclarationMasks;
 use crate::tools::cloudformation::values::transition::{Declaration, Transition};
@@ -12,6 +11,7 @@ use crate::tools::cloudformation::values::value::Expr;
 use crate::tools::cloudformation::values::written::{
     LeafPair, SectionEntry, changed_entries, changed_section, leaves,
 };
+use resource_diff::syntax::cursor::Cursor;
 
 pub fn changed_declarations(
     templates: [Cursor; 2],

@@ -1,11 +1,11 @@
 //! Parses a template and validates its structure.
 
-use crate::syntax;
-use crate::syntax::cursor::Cursor;
+use crate::parsing;
 use crate::tools::cloudformation::values::booleans::EqualBooleans;
 use crate::tools::cloudformation::values::decimals::with_annotated_decimals;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Document, Limits, ParseFailure};
+use resource_diff::syntax::cursor::Cursor;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
@@ -38,11 +38,11 @@ impl Template {
     /// # Errors
     /// The first syntax error, or the first part that a template cannot have.
     pub fn read(bytes: Vec<u8>, limits: Limits) -> Result<Template, ParseFailure> {
-        let document = syntax::read(bytes, limits)?;
+        let document = parsing::read(bytes, limits)?;
         let is_response = Cursor::root(&document).has("TemplateBody");
         let mut template = Template::new(document, is_response);
         if let Some(body) = template.root().text() {
-            template = Template::new(syntax::read(body.into_bytes(), limits)?, true);
+            template = Template::new(parsing::read(body.into_bytes(), limits)?, true);
         }
         match template.problem() {
             Some(problem) => Err(ParseFailure::new(template.document.source().clone(), problem)),
@@ -50,11 +50,11 @@ impl Template {
         }
     }
 
-    /// See [`syntax::disambiguate`] and [`with_annotated_decimals`].
+    /// See [`parsing::disambiguate`] and [`with_annotated_decimals`].
     pub fn disambiguate(templates: &[Template; 2], limits: Limits) -> [Option<Template>; 2] {
         let booleans = EqualBooleans::new(templates.each_ref().map(Template::root));
         let documents = templates.each_ref().map(|template| &template.document);
-        let typed = syntax::disambiguate(documents, &|scalar| booleans.json_of(scalar), limits);
+        let typed = parsing::disambiguate(documents, &|scalar| booleans.json_of(scalar), limits);
         let annotated =
             with_annotated_decimals([0, 1].map(|side| typed[side].as_ref().unwrap_or(documents[side])));
 

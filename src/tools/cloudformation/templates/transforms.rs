@@ -1,10 +1,10 @@
 //! Finds the transforms and modules of a template, whose results are not known offline.
 
 use super::sam;
-use crate::syntax::cursor::Cursor;
 use crate::tools::cloudformation::values::transition::Transitions;
 use crate::tools::cloudformation::values::value::Expr;
 use json_diff::diagnostic::{Code, Problem};
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeSet;
 
 /// The error that names what was not expanded, if there is anything.

@@ -1,7 +1,6 @@
 //! The declarations that `cdk diff` lists for one stack.
 
 use super::values;
-use crate::diagnostics::listed;
 use crate::tools::cloudformation::display::declarations::ChangedDeclaration;
 use crate::tools::cloudformation::secrets::masks::DeclarationMasks;
 use crate::tools::cloudformation::values::parameters::is_no_echo;
@@ -9,6 +8,7 @@ use crate::tools::cloudformation::values::transition::{Declaration, TemplateEdit
 use crate::tools::cloudformation::values::value::Expr;
 use crate::tools::common::builder::PlanBuilder;
 use json_diff::diagnostic::Code;
+use resource_diff::name_list::listed;
 
 pub struct PrintedDeclaration {
     edit: TemplateEdit,

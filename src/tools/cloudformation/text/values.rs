@@ -1,8 +1,8 @@
 //! Converts printed values to expressions.
 
-use crate::syntax::cursor::Cursor;
 use crate::tools::cloudformation::values::value::Expr;
 use json_diff::json::{self, Limits};
+use resource_diff::syntax::cursor::Cursor;
 
 pub fn parse_json(text: &str) -> Option<Expr> {
     let document = json::read(text.into(), Limits::default()).ok()?;

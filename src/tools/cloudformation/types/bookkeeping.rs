@@ -1,10 +1,10 @@
 //! Recognizes the values and declarations that only serve the tool.
 
 use crate::providers::assets::{ASSET_HASH_DIGITS, is_asset_hash};
-use crate::syntax::cursor::Cursor;
 use crate::tools::cloudformation::values::transition::{DELETION_POLICY, Declaration, REPLACE_POLICY};
 use crate::tools::cloudformation::values::value::Expr;
 use json_diff::path::Path;
+use resource_diff::syntax::cursor::Cursor;
 
 /// The tables of regional facts that the CDK adds to a stack without a region.
 const CDK_MAPPINGS: [&str; 4] = [

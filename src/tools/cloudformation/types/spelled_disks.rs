@@ -2,10 +2,10 @@
 
 use super::disks::{self, DELETES_DATA_DISK};
 use crate::model::{DiskList, Settings, is_marker};
-use crate::syntax::cursor::Cursor;
 use crate::tools::cloudformation::values::facts::TypeBehavior;
 use crate::tools::cloudformation::values::value::Expr;
 use json_diff::json::NodeKind;
+use resource_diff::syntax::cursor::Cursor;
 
 /// The keys that decide the settings, at each depth of a mapping.
 const KEYS: [&[&str]; 2] = [&["DeviceName", "Ebs"], &["DeleteOnTermination"]];

@@ -3,10 +3,10 @@
 //! No other such word is converted. In `!Equals [!Ref Keep, yes]`, a Boolean would differ from the parameter's `yes`, and the false
 //! condition would hide every change to its resources.
 
-use crate::syntax::cursor::Cursor;
-use crate::syntax::yaml::legacy_boolean;
 use json_diff::json::Document;
 use json_diff::sort::Gather;
+use resource_diff::syntax::cursor::Cursor;
+use resource_diff::syntax::yaml::legacy_boolean;
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -12,11 +12,11 @@
 
 use super::numbers::canonical;
 use super::value::Expr;
-use crate::syntax::UNQUOTED;
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::edit::edited;
 use json_diff::json::{Document, NodeKind, is_number, quoted};
 use json_diff::sort::{Gather, Order};
+use resource_diff::syntax::UNQUOTED;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 

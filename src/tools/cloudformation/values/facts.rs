@@ -1,8 +1,8 @@
 //! Behavior that the resource schemas do not describe. `data/cloudformation/README.md` documents each field.
 
 use super::value::Expr;
-use crate::syntax::cursor::Cursor;
 use json_diff::json::{self, Limits};
+use resource_diff::syntax::cursor::Cursor;
 use std::sync::LazyLock;
 
 static BEHAVIOR: LazyLock<Expr> =

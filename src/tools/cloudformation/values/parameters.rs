@@ -7,9 +7,9 @@ use super::difference::Differ;
 use super::ssm;
 use super::value::{Expr, Fields};
 use crate::model::Truth;
-use crate::syntax::cursor::Cursor;
 use crate::tools::cloudformation::{NEW, OLD};
 use indexmap::IndexMap;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The parameters of one template.

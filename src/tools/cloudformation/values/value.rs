@@ -1,8 +1,8 @@
 //! Partially evaluated template values. Anything that is not known offline stays symbolic.
 
-use crate::syntax::cursor::Cursor;
 use json_diff::json::{NodeKind, push_quoted};
 use json_diff::pulumi_value::signature;
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeMap;
 
 /// Bounds every recursion over values.

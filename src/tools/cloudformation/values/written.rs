@@ -5,7 +5,7 @@ use super::difference::Differ;
 use super::transition::Declaration;
 use super::value::Expr;
 use crate::model::Truth;
-use crate::syntax::cursor::Cursor;
+use resource_diff::syntax::cursor::Cursor;
 
 /// A declaration's kind, its name, and its old and new value as written.
 pub type SectionEntry = (Declaration, String, [Expr; 2]);

@@ -1,10 +1,10 @@
 //! Reads and writes engine property values in both wire formats (upstream: `resource.PropertyValue`).
 
-use crate::normalize;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Decimal, Document, Float, Limits, Member, NodeId, NodeKind};
 use json_diff::pulumi_value::{self, signature};
 use json_diff::sort::{Gather, Order};
+use resource_diff::normalize;
 use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

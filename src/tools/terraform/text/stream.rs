@@ -8,12 +8,12 @@ use super::run::{PlanRun, PlanTotals, RunStage, RunTracker};
 use super::wrappers;
 use crate::model::{OldObject, ResourceChange, Section};
 use crate::schema::{Action, Confidence, Stated};
-use crate::syntax::cursor::Cursor;
 use crate::tools::common::log::{LogLine, LogStream};
 use crate::tools::common::text_plan::TextPlan;
 use crate::tools::terraform::profile::PROFILE;
 use json_diff::diagnostic::Span;
 use json_diff::json::{self, Limits};
+use resource_diff::syntax::cursor::Cursor;
 
 pub fn detect(streams: &[LogStream]) -> Confidence {
     let is_from_terraform = |line: &LogLine| {

@@ -1,0 +1,362 @@
+//! Assigns an action to each difference and combines them into the resource's outcome.
+//!
+//! A container that is compared as one value takes the strongest cost of anything inside it. Adding a block
+//! with an `increase-only` number counts as an increase, and so as an update.
+
+use super::normalized_cost::{Amount, equals_missing, goes_allowed_way};
+use crate::compare::{Differences, is_unset, reach};
+use crate::kinds::{Action, Classification, OldIs, Outcome};
+use crate::rules::{Cost, ResolvedRules, Scope, Term};
+use crate::syntax::cursor::Cursor;
+use json_diff::diff::{DiffSite, DocumentRefs};
+use json_diff::json::{Document, NodeId, NodeKind};
+use json_diff::kinds::ChangeKind;
+use json_diff::path::{Path, Step};
+use json_diff::pulumi_value;
+
+/// A difference with its decision context.
+#[derive(Clone, Copy)]
+pub struct SiteContext<'a> {
+    /// All differences of the documents, with their paths and rules.
+    pub differences: &'a Differences,
+    pub old_is: OldIs,
+    pub site: DiffSite,
+    /// The documents at its path: the inputs, or two embedded documents.
+    pub documents: DocumentRefs<'a>,
+    pub old: Option<NodeId>,
+    pub new: Option<NodeId>,
+}
+
+/// A difference's cost.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ChangeEffect {
+    /// Lower bound, if unknown and masked values inside it turn out to be the same.
+    pub least: Action,
+    /// Upper bound, if they turn out to have changed.
+    pub most: Action,
+    /// The update changes the resource's ID.
+    pub changes_id: bool,
+}
+
+impl Default for ChangeEffect {
+    fn default() -> Self {
+        ChangeEffect::NONE
+    }
+}
+
+impl ChangeEffect {
+    pub const NONE: ChangeEffect =
+        ChangeEffect { least: Action::NoOp, most: Action::NoOp, changes_id: false };
+
+    /// Combines two effects.
+    #[must_use]
+    pub fn and(self, other: ChangeEffect) -> ChangeEffect {
+        ChangeEffect {
+            least: self.least.max(other.least),
+            most: self.most.max(other.most),
+            changes_id: self.changes_id || other.changes_id,
+        }
+    }
+}
+
+impl<'a> SiteContext<'a> {
+    #[inline]
+    pub fn new(differences: &'a Differences, old_is: OldIs, site: DiffSite) -> SiteContext<'a> {
+        let documents = differences.pairs.documents(differences.paths.pair_of(site.path));
+        let values = differences.paths.values(site.path);
+        SiteContext { differences, old_is, site, documents, old: values.old, new: values.new }
+    }
+
+    pub fn path(&self) -> Path {
+        self.differences.paths.path(&self.differences.pairs, self.site.path)
+    }
+
+    /// Whether `is_wanted` holds for a key on the path.
+    pub fn has_key(&self, is_wanted: &dyn Fn(&str) -> bool) -> bool {
+        self.differences.paths.any_key(&self.differences.pairs, self.site.path, is_wanted)
+    }
+
+    /// Its top-level property; empty for the whole document.
+    pub fn property(&self) -> String {
+        match self.first_step() {
+            Some(Step::Key(key)) => key,
+            step => Path(step.into_iter().collect()).to_string(),
+        }
+    }
+
+    /// The context of its top-level property.
+    #[must_use]
+    pub fn of_property(&self) -> SiteContext<'a> {
+        let path = self.differences.paths.outermost(self.site.path);
+        SiteContext::new(self.differences, self.old_is, DiffSite { path, ..self.site })
+    }
+
+    /// Whether this is an added or removed element of a list whose other elements shift.
+    pub fn shifts_others(&self) -> bool {
+        let list = self.differences.paths.parent(self.site.path);
+        self.site.kind != ChangeKind::Update && self.differences.shifts.binary_search(&list).is_ok()
+    }
+
+    /// The rules in force at the path.
+    #[inline]
+    pub fn resolved(&self) -> &'a ResolvedRules {
+        &self.differences.rule_state(self.site.path).resolved
+    }
+
+    /// Adjusts a classification for this resource: a property that is only in state is unmanaged, unless it
+    /// is `optional`.
+    #[inline]
+    pub fn classify(&self, classification: Classification) -> Classification {
+        let is_left_out = self.site.kind == ChangeKind::Delete
+            && self.old_is == OldIs::State
+            && !self.differences.counts_removed_keys
+            && self.differences.removed_inputs.binary_search(&self.property()).is_err()
+            && self.resolved().scope(Scope::Optional).is_none();
+        match classification {
+            Classification::Computed => Classification::Computed,
+            _ if is_left_out && self.is_property() => Classification::Unmanaged,
+            classification => classification,
+        }
+    }
+
+    /// The old and the new value, unredacted.
+    pub fn sides(&self) -> [Option<Cursor<'_>>; 2] {
+        let SiteContext { documents, old, new, .. } = *self;
+        [(documents.old, old), (documents.new, new)].map(|(document, node)| Some(Cursor::at(document, node?)))
+    }
+
+    /// The cost if the difference is real.
+    #[inline]
+    pub fn effect(&self) -> ChangeEffect {
+        let cost = self.resolved().cost();
+        let is_replace = match cost {
+            Cost::Mutable | Cost::ChangesId => false,
+            Cost::Immutable => true,
+            Cost::IncreaseOnly | Cost::DecreaseOnly => !goes_allowed_way(cost, &self.amounts()),
+        } || self.differences.is_in_replace_on_changes(self.site);
+        let action = |is_replace| if is_replace { Action::Replace } else { Action::Update };
+        let own = ChangeEffect {
+            least: action(is_replace),
+            most: action(is_replace),
+            changes_id: cost == Cost::ChangesId,
+        };
+        own.and(self.effect_inside(&|_| true))
+    }
+
+    /// The cost for a classification. An unknown or masked difference may be a no-op.
+    pub fn effect_of(&self, classification: Classification) -> ChangeEffect {
+        let effect = self.effect();
+        if classification == Classification::Different {
+            effect
+        } else {
+            ChangeEffect { least: Action::NoOp, ..effect }
+        }
+    }
+
+    /// Whether a fallback rule says what omitting the value means.
+    pub fn has_fallback_scope(&self) -> bool {
+        self.resolved().scope.as_ref().is_some_and(|(rule, _)| rule.source.is_some())
+    }
+
+    /// Whether the user's rules or options set the cost, rather than a fallback rule or the default.
+    pub fn has_users_cost(&self) -> bool {
+        self.resolved().cost.as_ref().is_some_and(|(_, rule)| rule.source.is_none())
+            || self.differences.is_in_replace_on_changes(self.site)
+    }
+
+    /// Whether only the user's rules for paths inside the value make it force replacement.
+    pub fn is_forced_by_users_inner_rule(&self) -> bool {
+        let rules = self.differences.rules();
+        let is_fallback = |level: &[u32]| {
+            rules.state_at(level).resolved.cost.is_some_and(|(_, rule)| rule.source.is_some())
+        };
+
+        self.resolved().cost() <= Cost::ChangesId
+            && self.effect_inside(&|level| !is_fallback(level)).most == Action::Replace
+            && self.effect_inside(&is_fallback).most != Action::Replace
+    }
+
+    /// Whether a numeric cost rule has a non-numeric side, so any change replaces.
+    pub fn misses_a_number(&self) -> bool {
+        let cost = self.resolved().cost();
+        matches!(cost, Cost::IncreaseOnly | Cost::DecreaseOnly)
+            && !self.amounts().iter().all(Amount::is_ordered)
+            && !goes_allowed_way(cost, &self.amounts())
+    }
+
+    /// Whether the two sides are the same without any rule.
+    pub fn is_same(&self) -> bool {
+        matches!(self.differences.plain(self.site), Classification::Same(_))
+    }
+
+    /// Whether the property is only configured.
+    pub fn is_set_only(&self) -> bool {
+        self.site.kind == ChangeKind::Add && self.is_property()
+    }
+
+    /// Whether there are rules for the resource's type and none of them names the property.
+    pub fn is_undeclared(&self) -> bool {
+        let rules = self.differences.rules();
+        rules.are_of_type() && self.first_step().is_some_and(|property| rules.leave_out(&property))
+    }
+
+    fn first_step(&self) -> Option<Step> {
+        self.differences.paths.first(&self.differences.pairs, self.site.path)
+    }
+
+    /// Whether the path is a top-level property.
+    fn is_property(&self) -> bool {
+        let old = self.documents.old;
+        old.kind(old.root()) == NodeKind::Map && self.differences.paths.depth(self.site.path) == 1
+    }
+
+    fn amounts(&self) -> [Amount; 2] {
+        let terms = self.resolved().equalities();
+        let old = if self.site.kind == ChangeKind::Add { None } else { self.old };
+        let new = if self.site.kind == ChangeKind::Delete { None } else { self.new };
+        [Amount::of(terms, self.documents.old, old), Amount::of(terms, self.documents.new, new)]
+    }
+
+    /// Whether a child of a value that changes as a whole forces replacement under its own cost.
+    fn child_replaces(&self, cost: Cost, terms: &[Term], document: &Document, child: NodeId) -> bool {
+        if !matches!(cost, Cost::IncreaseOnly | Cost::DecreaseOnly) {
+            return cost == Cost::Immutable;
+        }
+
+        let [missing, present] = [None, Some(child)].map(|node| Amount::of(terms, document, node));
+        match self.site.kind {
+            ChangeKind::Add if missing.is_ordered() => !goes_allowed_way(cost, &[missing, present]),
+            ChangeKind::Delete if missing.is_ordered() => !goes_allowed_way(cost, &[present, missing]),
+            ChangeKind::Add => cost == Cost::DecreaseOnly,
+            ChangeKind::Delete => cost == Cost::IncreaseOnly,
+            _ => true,
+        }
+    }
+
+    /// The cost that nested rules add to a value that is compared as a whole. `is_counted` selects their
+    /// levels.
+    fn effect_inside(&self, is_counted: &dyn Fn(&[u32]) -> bool) -> ChangeEffect {
+        let mut effect = ChangeEffect::NONE;
+        let state = self.differences.rule_state(self.site.path);
+        if !state.leads_on() {
+            return effect;
+        }
+
+        let pair = self.differences.pairs.pair(self.differences.paths.pair_of(self.site.path));
+        let sides = [(&pair.old, self.old), (&pair.new, self.new)];
+        // If either side has an opaque value, such as an unknown, that value may set any child. A child then
+        // counts as changed even if the other side has it at its default.
+        let is_opaque = self.site.kind == ChangeKind::Update
+            && sides
+                .iter()
+                .any(|(document, node)| node.is_some_and(|node| pulumi_value::has_opaque(document, node)));
+
+        for (document, node) in sides {
+            let Some(node) = node else { continue };
+            let rules = self.differences.rules();
+            reach(rules, document, node, state.level().into(), &mut |document, inner, level| {
+                let Some(cost) = rules.cost_at(level) else { return };
+                if !is_counted(level) {
+                    return;
+                }
+
+                let is_known = |document: &Document, inner| !pulumi_value::is_unknown(document, inner);
+                let terms = rules.equalities_at(level);
+                if self.child_replaces(cost, terms, document, inner)
+                    && (is_opaque || !equals_missing(terms, document, inner))
+                    && !is_unset(rules, &rules.state_at(level), document, inner)
+                {
+                    effect.most = Action::Replace;
+                    // The replacement is certain only if the value is readable and known.
+                    if pulumi_value::opened(document, inner, is_known) == Some(true) {
+                        effect.least = Action::Replace;
+                    }
+                }
+                effect.changes_id |= cost == Cost::ChangesId;
+            });
+        }
+        effect
+    }
+}
+
+/// The decision for one difference.
+#[derive(Clone, Copy)]
+pub struct SiteDecision {
+    pub classification: Classification,
+    pub effect: ChangeEffect,
+    /// The value is unknown only because of another change to the resource, so it has no cost.
+    pub is_consequence: bool,
+}
+
+impl SiteDecision {
+    pub fn definitely_forces_replace(self) -> bool {
+        self.is_real() && self.effect.least == Action::Replace
+    }
+
+    pub fn is_real(self) -> bool {
+        self.classification == Classification::Different
+    }
+
+    pub fn is_finding(self) -> bool {
+        self.classification.is_finding()
+    }
+
+    /// Whether something differs, even if it is excluded.
+    pub fn is_difference(self) -> bool {
+        self.is_finding() || self.classification == Classification::Computed
+    }
+
+    pub fn has_effect(self) -> bool {
+        self.classification.has_effect()
+    }
+
+    pub fn forces_replace(self) -> bool {
+        self.has_effect() && self.effect.most == Action::Replace
+    }
+}
+
+/// Accumulates an outcome, in any order.
+#[derive(Clone, Debug)]
+pub struct OutcomeBuilder {
+    action: Action,
+    at_least: Action,
+    replaces: Vec<String>,
+}
+
+impl Default for OutcomeBuilder {
+    fn default() -> Self {
+        OutcomeBuilder { action: Action::NoOp, at_least: Action::NoOp, replaces: Vec::new() }
+    }
+}
+
+impl OutcomeBuilder {
+    /// Adds a difference. `property` is called only if it forces a replacement.
+    pub(crate) fn add(
+        &mut self,
+        classification: Classification,
+        effect: ChangeEffect,
+        property: impl FnOnce() -> String,
+    ) {
+        if !classification.has_effect() {
+            return;
+        }
+        self.action = self.action.max(effect.most);
+        if classification == Classification::Different {
+            self.at_least = self.at_least.max(effect.least);
+        }
+        if effect.most == Action::Replace {
+            insert_sorted(&mut self.replaces, property());
+        }
+    }
+
+    pub fn outcome(&self) -> Outcome {
+        Outcome::new(self.action, self.at_least, self.replaces.clone())
+    }
+}
+
+/// Inserts a name into a sorted list, if absent.
+pub fn insert_sorted(names: &mut Vec<String>, name: String) {
+    if let Err(index) = names.binary_search(&name) {
+        names.insert(index, name);
+    }
+}

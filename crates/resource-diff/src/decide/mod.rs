@@ -1,0 +1,8 @@
+//! Derives actions from differences and rules.
+
+mod effect;
+mod normalized_cost;
+mod sites;
+
+pub use effect::{ChangeEffect, OutcomeBuilder, SiteContext, SiteDecision, insert_sorted};
+pub use sites::{DecidedSites, lifecycle};

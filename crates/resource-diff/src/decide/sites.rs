@@ -1,0 +1,188 @@
+//! Decides the action for each difference, and combines them.
+
+use super::effect::{ChangeEffect, OutcomeBuilder, SiteContext, SiteDecision, insert_sorted};
+use crate::compare::{Difference, Differences};
+use crate::kinds::{Action, Classification, OldIs};
+use crate::rules::{Flag, Word};
+use json_diff::diff::{DiffSite, DocumentRefs};
+use json_diff::json::{Document, NodeKind};
+use json_diff::path::Path;
+use json_diff::path_set::ReachedStep;
+use json_diff::sort::Order;
+
+/// Says whether a masked value may have changed.
+pub type MayHaveChanged = Box<dyn Fn(&Path) -> bool>;
+
+/// The differences of one resource, each with its effect.
+pub struct DecidedSites {
+    pub differences: Differences,
+    /// One for each difference; none for a resource that is created or deleted as a whole.
+    pub decisions: Vec<SiteDecision>,
+    old_is: OldIs,
+    /// Without it, every masked value may have changed.
+    may_have_changed: Option<MayHaveChanged>,
+}
+
+/// Detects a create or delete. A null document means that the resource does not exist.
+pub fn lifecycle(DocumentRefs { old, new }: DocumentRefs<'_>) -> Option<(Action, &Document)> {
+    match (old.kind(old.root()), new.kind(new.root())) {
+        (NodeKind::Null, NodeKind::Map) => Some((Action::Create, new)),
+        (NodeKind::Map, NodeKind::Null) => Some((Action::Delete, old)),
+        _ => None,
+    }
+}
+
+impl DecidedSites {
+    pub fn new(
+        differences: Differences,
+        old_is: OldIs,
+        may_have_changed: Option<MayHaveChanged>,
+    ) -> DecidedSites {
+        DecidedSites { differences, decisions: Vec::new(), old_is, may_have_changed }
+    }
+
+    /// Classifies and decides the sites. Returns their classifications without normalizers.
+    pub fn decide(&mut self, sites: &[DiffSite]) -> Vec<Classification> {
+        let classifications = self.differences.classify_found(sites);
+        self.decisions = self.decide_sites(&self.differences);
+        classifications
+    }
+
+    /// Whether a `unique` value forces replacement, among the properties that are counted.
+    pub fn replaces_unique(&self, is_counted: &dyn Fn(&str) -> bool) -> bool {
+        self.contexts(SiteDecision::forces_replace)
+            .any(|(_, context)| context.resolved().has_flag(Flag::Unique) && is_counted(&context.property()))
+    }
+
+    fn is_unchanged(&self, masked: &SiteContext) -> bool {
+        self.may_have_changed.as_ref().is_some_and(|may_have_changed| !may_have_changed(&masked.path()))
+    }
+
+    /// Whether a known value changes, which explains the resource's computed values regardless of other resources.
+    pub fn has_known_change(&self) -> bool {
+        self.decisions.iter().any(|decision| {
+            decision.has_effect()
+                && decision.is_finding()
+                && decision.classification != Classification::Unknown
+        })
+    }
+
+    /// The outcome without normalizers, as a naive provider would report it.
+    pub fn plain_outcome(
+        &self,
+        differences: &Differences,
+        sites: &[DiffSite],
+        classifications: &[Classification],
+    ) -> OutcomeBuilder {
+        let mut outcome = OutcomeBuilder::default();
+        for (site, classification) in sites.iter().zip(classifications) {
+            let context = self.context_in(differences, *site);
+            let classification = context.classify(*classification);
+            if classification.has_effect() {
+                outcome.add(classification, context.effect(), || context.property());
+            }
+        }
+        outcome
+    }
+
+    /// Decides each difference, in these documents or in a nested value.
+    pub fn decide_sites(&self, differences: &Differences) -> Vec<SiteDecision> {
+        let decision = |Difference { site, classification, replaced_by }: &Difference| {
+            let context = self.context_in(differences, *site);
+            let classification = match context.classify(*classification) {
+                Classification::Masked if self.is_unchanged(&context) => Classification::Unchanged,
+                classification => classification,
+            };
+            let effect = match replaced_by {
+                _ if !classification.has_effect() => ChangeEffect::NONE,
+                None => context.effect(),
+                Some(range) => self.exchange_effect(differences, &differences.exchanged[range.clone()]),
+            };
+            SiteDecision { classification, effect, is_consequence: false }
+        };
+        differences.all.iter().map(decision).collect()
+    }
+
+    /// The cost of exchanging one keyed list element for another: that of editing one into the other.
+    fn exchange_effect(&self, differences: &Differences, parts: &[Difference]) -> ChangeEffect {
+        let parts = parts.iter().filter(|part| part.classification.has_effect());
+        parts.fold(ChangeEffect::NONE, |effect, Difference { site, classification, .. }| {
+            effect.and(self.context_in(differences, *site).effect_of(*classification))
+        })
+    }
+
+    pub fn context(&self, site: DiffSite) -> SiteContext<'_> {
+        self.context_in(&self.differences, site)
+    }
+
+    /// The context of a difference in these documents or in a nested value.
+    pub fn context_in<'s>(&self, differences: &'s Differences, site: DiffSite) -> SiteContext<'s> {
+        SiteContext::new(differences, self.old_is, site)
+    }
+
+    /// Every decision with its site.
+    pub fn site_decisions(&self) -> impl Iterator<Item = (&SiteDecision, DiffSite)> {
+        self.decisions.iter().zip(self.differences.all.iter().map(|difference| difference.site))
+    }
+
+    pub fn has_findings(&self) -> bool {
+        self.decisions.iter().any(|decision| decision.is_finding())
+    }
+
+    /// The decisions for which `is_wanted` holds, each with its context.
+    pub fn contexts(
+        &self,
+        is_wanted: fn(SiteDecision) -> bool,
+    ) -> impl Iterator<Item = (&SiteDecision, SiteContext<'_>)> {
+        let wanted = self.site_decisions().filter(move |(decision, _)| is_wanted(**decision));
+        wanted.map(|(decision, site)| (decision, self.context(site)))
+    }
+
+    pub fn decisions(&self) -> &[SiteDecision] {
+        &self.decisions
+    }
+
+    /// The old side's top-level properties that have a flag such as `stable`, sorted: the unchanged ones, then
+    /// those that change anyway.
+    pub fn flagged(&self, documents: DocumentRefs, flag: Flag) -> [Vec<String>; 2] {
+        let mut flagged = [Vec::new(), Vec::new()];
+        let old = documents.old;
+        let rules = self.differences.rules();
+        let is_update = old.kind(old.root()) == NodeKind::Map && lifecycle(documents).is_none();
+        if !is_update || !rules.rules().iter().any(|rule| rule.has(Word::Flag(flag))) {
+            return flagged;
+        }
+        let changed = self.properties(SiteDecision::has_effect);
+        for name in old.members(old.root()).map(|member| old.text(member.key)) {
+            let state = rules.below(&rules.root(), &ReachedStep::Key(&name));
+            if state.resolved.has_flag(flag) {
+                let changes = changed.binary_search(&name).is_ok();
+                insert_sorted(&mut flagged[usize::from(changes)], name);
+            }
+        }
+        flagged
+    }
+
+    /// The top-level properties of the decisions for which `is_wanted` holds, sorted.
+    pub fn properties(&self, is_wanted: fn(SiteDecision) -> bool) -> Vec<String> {
+        let mut properties: Vec<String> =
+            self.contexts(is_wanted).map(|(_, context)| context.property()).collect();
+        properties.order();
+        properties.dedup();
+        properties
+    }
+
+    /// Adds one difference to an outcome.
+    pub fn add_to(&self, outcome: &mut OutcomeBuilder, decision: SiteDecision, site: DiffSite) {
+        outcome.add(decision.classification, decision.effect, || self.context(site).property());
+    }
+
+    /// The outcome of all differences.
+    pub fn combined_outcome(&self) -> OutcomeBuilder {
+        let mut outcome = OutcomeBuilder::default();
+        for (decision, site) in self.site_decisions() {
+            self.add_to(&mut outcome, *decision, site);
+        }
+        outcome
+    }
+}
