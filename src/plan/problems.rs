@@ -4,11 +4,11 @@ use super::ReviewedPlan;
 use crate::diagnostics::diagnostics;
 use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, SegmentStatus};
 use crate::plan::id::{ChangeId, with_ids};
-use crate::report::RuleUsage;
 use crate::schema::{Action, Diagnostic, Input, Resource, Severity, Stack};
 use crate::secrets::{TableRedactor, redacted_problems};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::sort::Gather;
+use resource_diff::mistakes::{RuleUsage, rule_mistakes};
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
@@ -69,11 +69,9 @@ impl ReviewedPlan {
 
     fn rule_mistakes(&self, id: ChangeId) -> Vec<Problem> {
         let Some(resource) = self.resource(id) else { return Vec::new() };
-        let decision = resource.decision();
-        decision.rule_mistakes(
-            &RuleUsage::new(&decision.sites.differences, &resource.documents.new).unused,
-            &|_| false,
-        )
+        let sites = &resource.decision().sites;
+        let usage = RuleUsage::new(&sites.differences, &resource.documents.new);
+        rule_mistakes(sites, &usage.unused, &|_| false)
     }
 
     /// Problems with the plan and its values.

@@ -29,7 +29,6 @@ mod update_body;
 
 pub use coverage::{coverage, live_origin};
 pub use diagnostics::provider_answers::ProviderAnswers;
-pub use diagnostics::rule_usage::RuleUsage;
 pub use differences::AssessedDifference;
 pub use explained_decision::{DisplayContext, ExplainedDecision, secret_paths};
 pub use findings::FindingFilter;

@@ -20,7 +20,7 @@ use crate::providers::facts::{
 };
 use crate::report::diagnostics::provider_answers::ProviderAnswers;
 use crate::report::diagnostics::remote_diagnostics;
-use crate::report::diagnostics::rule_usage::RuleUsage;
+use crate::report::diagnostics::unused_rules::unused_notes;
 use crate::rule_edits::WrittenRule;
 use crate::schema::{Action, Certainty, Coverage, Diagnostic, Input, OldIs, Options, Resource};
 use crate::secrets::StateSecret;
@@ -30,6 +30,7 @@ use json_diff::diff::ListMode;
 use json_diff::json::Document;
 use json_diff::path::Path;
 use json_diff::pulumi_value;
+use resource_diff::mistakes::{RuleUsage, rule_mistakes};
 use resource_diff::rules::{Cost, Rule, Rules, Scope, Term, Word};
 use std::rc::Rc;
 
@@ -292,10 +293,10 @@ impl ReviewedPair {
             is_moved_copy || self.inputs.stream == Some(StreamPart::Object)
         };
         let mut usage = self.rule_usage();
-        let mistakes = decision.rule_mistakes(&usage.unused, &may_match_elsewhere);
+        let mistakes = rule_mistakes(&decision.sites, &usage.unused, &may_match_elsewhere);
         usage.unused.retain(|rule| !may_match_elsewhere(rule));
         let rules = decision.sites.differences.rules();
-        let unused = usage.unused_notes(rules, [&documents.old, &documents.new]);
+        let unused = unused_notes(&usage.unused, rules, [&documents.old, &documents.new]);
         let mut all = self.rules.diagnostics(rules, unused, mistakes);
         all.extend(decision.diagnostics(documents, three_way, &usage.computed_and_set));
         all.extend(first_document_warning(documents));

@@ -7,7 +7,7 @@ use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Limits, ParseFailure, Source};
 use resource_diff::name_list::listed;
 use resource_diff::rules::{
-    ANY_TYPE, Cost, Flag, Rule, RuleSet, Rules, Scope, Term, Word, check, compile, names, type_warnings,
+    ANY_TYPE, Cost, Flag, Rule, RuleTable, Rules, Scope, Term, Word, check, compile, names, type_warnings,
 };
 
 use indexmap::IndexMap;
@@ -147,7 +147,7 @@ impl PlanRules {
 /// A rule set with its source and its problems.
 #[derive(Default)]
 pub struct ReadRules {
-    pub set: RuleSet,
+    pub set: RuleTable,
     pub source: Source,
     pub problems: Vec<Problem>,
 }
@@ -156,11 +156,11 @@ impl ReadRules {
     pub fn new(text: Vec<u8>) -> ReadRules {
         match parsing::read(text, Limits::default()) {
             Ok(document) => {
-                let (set, problems) = RuleSet::read(&document);
+                let (set, problems) = RuleTable::read(&document);
                 ReadRules { set, source: document.source().clone(), problems }
             }
             Err(ParseFailure { source, problem, .. }) => {
-                ReadRules { set: RuleSet::default(), source, problems: vec![problem] }
+                ReadRules { set: RuleTable::default(), source, problems: vec![problem] }
             }
         }
     }

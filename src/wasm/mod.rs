@@ -4,7 +4,6 @@
 //! cross as JavaScript values through `serde-wasm-bindgen`, which measures faster than `serde_json` followed by `JSON.parse`.
 //! A plan's resource list is the exception: see [`rows::plan_row`].
 
-mod buffers;
 mod rows;
 mod templates;
 
@@ -14,8 +13,8 @@ use crate::parsing;
 use crate::report::ExtraInputs;
 use crate::rule_edits;
 use crate::schema::{FactLookup, Family, Input, Options, UnlistedKind};
-use buffers::{optional, take};
 use js_sys::{Function, Object, Reflect, Uint8Array};
+use json_diff::buffers::{self, optional, take};
 use json_diff::json::Limits;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
@@ -51,7 +50,13 @@ pub fn linear_memory() -> Answer {
     Ok(wasm_bindgen::memory())
 }
 
-/// The bytes of that memory that are in use. `js/bridge/handle.ts` measures each comparison with it.
+/// See [`buffers::resize`].
+#[wasm_bindgen(js_name = resizeBuffer)]
+pub fn resize_buffer(pointer: u32, length: u32) -> u32 {
+    buffers::resize(pointer, length)
+}
+
+/// The bytes of the memory that are in use. `js/bridge/handle.ts` measures each comparison with it.
 #[wasm_bindgen(js_name = allocatedBytes)]
 pub fn allocated_bytes() -> usize {
     json_diff::allocator::allocated_bytes()

@@ -1,7 +1,7 @@
 //! Converts the arguments of `reviewTemplates`.
 
-use super::buffers::take;
 use crate::tools::cloudformation::values::context::TemplateContext;
+use json_diff::buffers::take;
 use json_diff::json::Source;
 use wasm_bindgen::UnwrapThrowExt;
 

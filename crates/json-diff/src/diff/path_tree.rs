@@ -101,7 +101,7 @@ impl PathTree {
         self.push(parent, PathPart::Inside { opaque }, pair, values)
     }
 
-    /// Adds the path of a keyed list element.
+    /// Adds the path of a keyed list element. Without `members`, it is displayed with its index.
     pub fn keyed(
         &mut self,
         parent: PathId,
@@ -266,7 +266,9 @@ impl PathTree {
     /// The last step, in display form.
     fn step(&self, pairs: &DocumentPairs, node: PathNode) -> Option<Step> {
         match node.part {
-            PathPart::Keyed { members, .. } => Some(Step::Match(self.members[members as usize].clone())),
+            PathPart::Keyed { members, .. } if !self.members[members as usize].is_empty() => {
+                Some(Step::Match(self.members[members as usize].clone()))
+            }
             part => step(pairs, node.pair, part),
         }
     }

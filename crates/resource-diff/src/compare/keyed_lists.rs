@@ -195,6 +195,9 @@ impl<'n> KeyedLists<'n> {
         let is_secret =
             self.has_secret_keys || sides.clone().any(|(document, node)| self.is_key_secret(document, node));
         let members = match sides.next() {
+            // A caller without tests gets no key in any path. The element still counts as keyed, so that a
+            // rule with an index does not match it.
+            _ if self.secret_tests.is_none() => Some(Vec::new()),
             Some((document, node)) if !is_secret => key_members(document, node, self.names),
             _ => None,
         };

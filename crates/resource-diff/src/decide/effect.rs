@@ -13,6 +13,7 @@ use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::kinds::ChangeKind;
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
+use json_diff::sort::Order;
 
 /// A difference with its decision context.
 #[derive(Clone, Copy)]
@@ -184,6 +185,12 @@ impl<'a> SiteContext<'a> {
             && !goes_allowed_way(cost, &self.amounts())
     }
 
+    /// Whether both sides have a value, which no normalizer makes equal to a missing one.
+    pub(crate) fn is_set_on_both_sides(&self) -> bool {
+        let is_unset = |amount: &Amount| matches!(amount, Amount::Unset);
+        self.site.kind == ChangeKind::Update && !self.amounts().iter().any(is_unset)
+    }
+
     /// Whether the two sides are the same without any rule.
     pub fn is_same(&self) -> bool {
         matches!(self.differences.plain(self.site), Classification::Same(_))
@@ -235,7 +242,7 @@ impl<'a> SiteContext<'a> {
 
     /// The cost that nested rules add to a value that is compared as a whole. `is_counted` selects their
     /// levels.
-    fn effect_inside(&self, is_counted: &dyn Fn(&[u32]) -> bool) -> ChangeEffect {
+    pub(crate) fn effect_inside(&self, is_counted: &dyn Fn(&[u32]) -> bool) -> ChangeEffect {
         let mut effect = ChangeEffect::NONE;
         let state = self.differences.rule_state(self.site.path);
         if !state.leads_on() {
@@ -320,6 +327,7 @@ impl SiteDecision {
 pub struct OutcomeBuilder {
     action: Action,
     at_least: Action,
+    /// Unsorted, because a sorted insertion takes quadratic time for a document with many keys.
     replaces: Vec<String>,
 }
 
@@ -345,13 +353,23 @@ impl OutcomeBuilder {
             self.at_least = self.at_least.max(effect.least);
         }
         if effect.most == Action::Replace {
-            insert_sorted(&mut self.replaces, property());
+            let property = property();
+            if self.replaces.last() != Some(&property) {
+                self.replaces.push(property);
+            }
         }
     }
 
     pub fn outcome(&self) -> Outcome {
-        Outcome::new(self.action, self.at_least, self.replaces.clone())
+        Outcome::new(self.action, self.at_least, sorted_names(self.replaces.clone()))
     }
+}
+
+/// Sorts names, and removes duplicates.
+pub fn sorted_names(mut names: Vec<String>) -> Vec<String> {
+    names.order();
+    names.dedup();
+    names
 }
 
 /// Inserts a name into a sorted list, if absent.

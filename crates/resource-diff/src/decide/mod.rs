@@ -4,5 +4,6 @@ mod effect;
 mod normalized_cost;
 mod sites;
 
+pub(crate) use effect::sorted_names;
 pub use effect::{ChangeEffect, OutcomeBuilder, SiteContext, SiteDecision, insert_sorted};
 pub use sites::{DecidedSites, lifecycle};

@@ -1,6 +1,6 @@
 //! Decides the action for each difference, and combines them.
 
-use super::effect::{ChangeEffect, OutcomeBuilder, SiteContext, SiteDecision, insert_sorted};
+use super::effect::{ChangeEffect, OutcomeBuilder, SiteContext, SiteDecision, sorted_names};
 use crate::compare::{Difference, Differences};
 use crate::kinds::{Action, Classification, OldIs};
 use crate::rules::{Flag, Word};
@@ -8,7 +8,6 @@ use json_diff::diff::{DiffSite, DocumentRefs};
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::Path;
 use json_diff::path_set::ReachedStep;
-use json_diff::sort::Order;
 
 /// Says whether a masked value may have changed.
 pub type MayHaveChanged = Box<dyn Fn(&Path) -> bool>;
@@ -157,19 +156,15 @@ impl DecidedSites {
             let state = rules.below(&rules.root(), &ReachedStep::Key(&name));
             if state.resolved.has_flag(flag) {
                 let changes = changed.binary_search(&name).is_ok();
-                insert_sorted(&mut flagged[usize::from(changes)], name);
+                flagged[usize::from(changes)].push(name);
             }
         }
-        flagged
+        flagged.map(sorted_names)
     }
 
     /// The top-level properties of the decisions for which `is_wanted` holds, sorted.
     pub fn properties(&self, is_wanted: fn(SiteDecision) -> bool) -> Vec<String> {
-        let mut properties: Vec<String> =
-            self.contexts(is_wanted).map(|(_, context)| context.property()).collect();
-        properties.order();
-        properties.dedup();
-        properties
+        sorted_names(self.contexts(is_wanted).map(|(_, context)| context.property()).collect())
     }
 
     /// Adds one difference to an outcome.

@@ -1,7 +1,7 @@
 //! Detects mistakes in rules, independently of any input.
 
 use super::ANY_TYPE;
-use super::parse::{Rule, RuleSet};
+use super::parse::{Rule, RuleTable};
 use super::resolve::Rules;
 use super::term::{Term, has_equality};
 use super::word::{Cost, EqualityWord, Flag, Scope, Word};
@@ -33,7 +33,7 @@ pub fn check(rules: &Rules) -> Vec<Problem> {
 }
 
 /// Lints the rules of every type.
-pub fn check_set(set: &RuleSet) -> Vec<Problem> {
+pub fn check_set(set: &RuleTable) -> Vec<Problem> {
     let mut problems = Vec::new();
     for of_type in &set.types {
         let of_any = set.named(ANY_TYPE).filter(|any| any.name != of_type.name);

@@ -1,4 +1,4 @@
-//! Builds a [`RuleSet`] from a JSON document and reports invalid entries.
+//! Builds a [`RuleTable`] from a JSON document and reports invalid entries.
 
 use super::term::Term;
 use super::word::{Cost, Word};
@@ -81,23 +81,23 @@ pub struct TypeRules {
 
 /// The rules of all types, in source order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct RuleSet {
+pub struct RuleTable {
     /// One entry for each member of the rule set that is an object.
     pub types: Vec<TypeRules>,
     /// Indexes into `types`, by name.
     by_name: IndexMap<String, Vec<usize>>,
 }
 
-impl RuleSet {
+impl RuleTable {
     /// Parses a rule set, skipping and reporting invalid entries.
-    pub fn read(document: &Document) -> (RuleSet, Vec<Problem>) {
+    pub fn read(document: &Document) -> (RuleTable, Vec<Problem>) {
         let mut reader = RuleSetReader { document, problems: Vec::new() };
         let types = reader.types();
         let mut by_name: IndexMap<String, Vec<usize>> = IndexMap::new();
         for (index, rules) in types.iter().enumerate() {
             by_name.entry(rules.name.clone()).or_default().push(index);
         }
-        (RuleSet { types, by_name }, reader.problems)
+        (RuleTable { types, by_name }, reader.problems)
     }
 
     /// The rules under one name.
@@ -227,9 +227,9 @@ mod tests {
     use super::*;
     use json_diff::json::{Limits, read};
 
-    fn rules(text: &str) -> (RuleSet, Vec<(Code, String)>) {
+    fn rules(text: &str) -> (RuleTable, Vec<(Code, String)>) {
         let document = read(text.as_bytes().to_vec(), Limits::default()).unwrap();
-        let (rules, problems) = RuleSet::read(&document);
+        let (rules, problems) = RuleTable::read(&document);
         let messages = problems
             .into_iter()
             .map(|problem| (problem.code, document.source().slice(problem.span.unwrap()).to_owned()))

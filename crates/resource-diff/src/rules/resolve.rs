@@ -443,7 +443,7 @@ fn disagreement(a: &Rule, b: &Rule) -> Option<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::super::ANY_TYPE;
-    use super::super::parse::RuleSet;
+    use super::super::parse::RuleTable;
     use super::super::word::EqualityWord;
     use super::*;
     use json_diff::json::{Limits, read};
@@ -451,7 +451,7 @@ mod tests {
 
     fn rules(text: &str, type_name: &str) -> (Rules, usize) {
         let document = read(text.as_bytes().to_vec(), Limits::default()).unwrap();
-        let (set, problems) = RuleSet::read(&document);
+        let (set, problems) = RuleTable::read(&document);
         assert_eq!(problems, []);
         let (rules, problems) = Rules::new(set.named(type_name).chain(set.named(ANY_TYPE)));
         (rules, problems.len())

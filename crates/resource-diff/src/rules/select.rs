@@ -2,13 +2,13 @@
 
 use super::ANY_TYPE;
 use super::catalogue::edit_distance;
-use super::parse::RuleSet;
+use super::parse::RuleTable;
 use super::resolve::Rules;
 use crate::name_list::listed;
 use json_diff::diagnostic::{Code, Problem};
 
 /// The rules for a type, with any doubt about the type and any conflicts.
-pub fn compile(set: &RuleSet, type_name: Option<&str>) -> (Rules, Vec<Problem>) {
+pub fn compile(set: &RuleTable, type_name: Option<&str>) -> (Rules, Vec<Problem>) {
     let (type_name, mut problems) = chosen_type(set, type_name);
     let fallback = if type_name == ANY_TYPE { None } else { Some(set.named(ANY_TYPE)) };
     let (rules, conflicts) = Rules::new(set.named(type_name).chain(fallback.into_iter().flatten()));
@@ -17,16 +17,16 @@ pub fn compile(set: &RuleSet, type_name: Option<&str>) -> (Rules, Vec<Problem>) 
 }
 
 /// The names that have rules, excluding the wildcard type.
-pub fn names(set: &RuleSet) -> impl Iterator<Item = &str> {
+pub fn names(set: &RuleTable) -> impl Iterator<Item = &str> {
     set.types.iter().map(|rules| rules.name.as_str()).filter(|name| *name != ANY_TYPE)
 }
 
-pub fn type_warnings(set: &RuleSet, r#type: &str) -> Vec<Problem> {
+pub fn type_warnings(set: &RuleTable, r#type: &str) -> Vec<Problem> {
     without_rules(set, r#type).into_iter().chain(misspelled(set, r#type)).collect()
 }
 
 /// Warns if a type has no rules, but a name that differs in case or by a typo does.
-fn misspelled(set: &RuleSet, r#type: &str) -> Option<Problem> {
+fn misspelled(set: &RuleTable, r#type: &str) -> Option<Problem> {
     if set.named(r#type).next().is_some() {
         return None;
     }
@@ -40,7 +40,7 @@ fn misspelled(set: &RuleSet, r#type: &str) -> Option<Problem> {
 }
 
 /// Warns if a type has no rules although other types do.
-fn without_rules(set: &RuleSet, r#type: &str) -> Option<Problem> {
+fn without_rules(set: &RuleTable, r#type: &str) -> Option<Problem> {
     let has = |name| set.named(name).next().is_some();
     let message = || {
         let such = if r#type.is_empty() {
@@ -55,7 +55,7 @@ fn without_rules(set: &RuleSet, r#type: &str) -> Option<Problem> {
 }
 
 /// The type whose rules apply, and a diagnostic if the choice may surprise.
-fn chosen_type<'s>(set: &'s RuleSet, given: Option<&'s str>) -> (&'s str, Vec<Problem>) {
+fn chosen_type<'s>(set: &'s RuleTable, given: Option<&'s str>) -> (&'s str, Vec<Problem>) {
     let warning = |message| vec![Problem::new(Code::TypeWithoutRules, message, None)];
     match (given, names(set).next()) {
         (Some(given), _) => (given, type_warnings(set, given)),

@@ -1,11 +1,10 @@
-//! Reports unused rules, and computed properties that the configuration sets.
+//! Finds unused rules, and computed properties that the configuration sets.
 
-use crate::schema::Family;
-use json_diff::diagnostic::{Code, Problem};
+use crate::compare::{Differences, reach};
+use crate::kinds::Family;
+use crate::rules::{Rule, Scope, Word};
 use json_diff::json::{Document, NodeKind};
 use json_diff::pulumi_value;
-use resource_diff::compare::{Differences, reach, reach_into_strings};
-use resource_diff::rules::{Rule, Rules, Scope, Word};
 use std::rc::Rc;
 
 /// How the rules matched the documents.
@@ -58,39 +57,4 @@ impl RuleUsage {
         let is_unused = is_used.iter().map(|is_used| !is_used).collect();
         RuleUsage { unused: user_rules_where(is_unused), computed_and_set: user_rules_where(is_set) }
     }
-
-    /// One note for each unused rule.
-    pub fn unused_notes(&self, rules: &Rules, documents: [&Rc<Document>; 2]) -> Vec<Problem> {
-        if self.unused.is_empty() {
-            return Vec::new();
-        }
-
-        let in_strings = rules_only_in_strings(rules, documents);
-        let note = |rule: &Rc<Rule>| {
-            let reason = if in_strings.iter().any(|other| Rc::ptr_eq(other, rule)) {
-                "is inside a string, which is compared whole unless it has the rule `json` or `yaml`"
-            } else {
-                "matches nothing in either document"
-            };
-            Problem::new(Code::RuleUnused, format!("`{}` {reason}", rule.pattern), rule.span)
-        };
-        self.unused.iter().map(note).collect()
-    }
-}
-
-/// The rules that match only inside a string that no rule opens.
-fn rules_only_in_strings(rules: &Rules, documents: [&Rc<Document>; 2]) -> Vec<Rc<Rule>> {
-    let patterns = rules.patterns();
-    let mut is_inside = vec![false; rules.rules().len()];
-    let mut mark = |level: &[u32], value| rules.used_at(level).for_each(|index| is_inside[index] = value);
-
-    for side in documents {
-        reach_into_strings(rules, side, side.root(), patterns.root(), &mut |_, _, level| mark(level, true));
-    }
-    for side in documents {
-        reach(rules, side, side.root(), patterns.root(), &mut |_, _, level| mark(level, false));
-    }
-
-    let inside = rules.rules().iter().zip(is_inside).filter(|(_, is_inside)| *is_inside);
-    inside.map(|(rule, _)| Rc::clone(rule)).collect()
 }

@@ -1,10 +1,9 @@
-//! Input buffers that JavaScript fills and identifies by pointer.
+//! Input buffers that JavaScript fills and identifies by pointer, for each WebAssembly module.
 //!
 //! An exported struct would need a finalizer, which costs more than copying a small document.
 
-use json_diff::json;
+use crate::json;
 use std::cell::RefCell;
-use wasm_bindgen::prelude::*;
 
 thread_local! {
     /// Buffers for the next call.
@@ -13,8 +12,7 @@ thread_local! {
 
 /// Resizes the buffer at `pointer`, or allocates one for 0, and returns its new address. If allocation fails,
 /// returns 0 and frees all pending buffers.
-#[wasm_bindgen(js_name = resizeBuffer)]
-pub fn resize_buffer(pointer: u32, length: u32) -> u32 {
+pub fn resize(pointer: u32, length: u32) -> u32 {
     // Buffers are identified by their pointer, so allocate one byte for an empty one to make it unique.
     let mut text = optional(pointer).unwrap_or_else(|| Vec::with_capacity(usize::from(length == 0)));
     PENDING.with_borrow_mut(|pending| {

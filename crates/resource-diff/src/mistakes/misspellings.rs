@@ -1,13 +1,11 @@
-//! Warns about valid rules that probably do not do what their author meant.
+//! Finds rules whose path has a typo, such as `regoin: immutable` beside a changed `region`.
 
-use crate::verdict::ResourceDecision;
+use crate::decide::{DecidedSites, SiteContext, SiteDecision};
+use crate::rules::{Cost, Rule, Rules, Term};
 use json_diff::diagnostic::{Code, Problem};
-use json_diff::json::{Document, NodeId};
 use json_diff::kinds::ValueType;
 use json_diff::path::{Path, Step, unquoted_steps};
 use json_diff::pulumi_value::type_of;
-use resource_diff::decide::{SiteContext, SiteDecision};
-use resource_diff::rules::{Cost, Rule, Term};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -18,110 +16,72 @@ const KEY_LENGTHS: RangeInclusive<usize> = 4..=64;
 /// Returns what a rule's pattern should be to match a path, if it has one kind of mistake in the step at a depth.
 type Correction<'c> = &'c dyn Fn(&Rule, &Path, usize) -> Option<Path>;
 
-impl ResourceDecision {
-    /// Returns at most one warning for each rule. `unused` are the rules that match nothing here. One that
-    /// `may_match_elsewhere` has no typo, however much it resembles a key.
-    pub fn rule_mistakes(
-        &self,
-        unused: &[Rc<Rule>],
-        may_match_elsewhere: &dyn Fn(&Rule) -> bool,
-    ) -> Vec<Problem> {
-        let mut problems = self.misspelled_rules(unused, may_match_elsewhere);
-        problems.extend(self.missing_reference_keys());
-        problems
+/// Finds `unused` rules that would force replacement, and that would match the path of a searched difference
+/// but for a typo or missing quotes.
+pub fn misspelled_rules(
+    sites: &DecidedSites,
+    is_searched: fn(SiteDecision) -> bool,
+    unused: &[Rc<Rule>],
+    may_match_elsewhere: &dyn Fn(&Rule) -> bool,
+) -> Vec<Problem> {
+    let can_replace = |term: &Term| {
+        matches!(term.word.cost(), Some(Cost::Immutable | Cost::IncreaseOnly | Cost::DecreaseOnly))
+    };
+    // Index the rules by the spelling variants of their steps, so that a path is tested only against similar ones.
+    let mut by_variant: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+    let mut max_depth = 0;
+    for (index, rule) in unused.iter().enumerate().filter(|(_, rule)| rule.words.iter().any(can_replace)) {
+        // Search twice as deep as the pattern is long, because the rule may lack a `[*]` after each key.
+        max_depth = max_depth.max(2 * rule.pattern.0.len());
+        for variant in rule.pattern.0.iter().flat_map(variants) {
+            by_variant.entry(variant).or_default().push(index);
+        }
+    }
+    if by_variant.is_empty() {
+        return Vec::new();
     }
 
-    /// Finds unused rules that would force replacement, and that would match a changed path but for a typo
-    /// or missing quotes.
-    fn misspelled_rules(
-        &self,
-        unused: &[Rc<Rule>],
-        may_match_elsewhere: &dyn Fn(&Rule) -> bool,
-    ) -> Vec<Problem> {
-        let can_replace = |term: &Term| {
-            matches!(term.word.cost(), Some(Cost::Immutable | Cost::IncreaseOnly | Cost::DecreaseOnly))
-        };
-        // Index the rules by the spelling variants of their steps, so that a path is tested only against similar ones.
-        let mut by_variant: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-        let mut max_depth = 0;
-        for (index, rule) in unused.iter().enumerate().filter(|(_, rule)| rule.words.iter().any(can_replace))
-        {
-            // Search twice as deep as the pattern is long, because the rule may lack a `[*]` after each key.
-            max_depth = max_depth.max(2 * rule.pattern.0.len());
-            for variant in rule.pattern.0.iter().flat_map(variants) {
-                by_variant.entry(variant).or_default().push(index);
-            }
-        }
-        if by_variant.is_empty() {
-            return Vec::new();
-        }
-
-        let without_typo = |rule: &Rule, path: &Path, depth: usize| {
-            if may_match_elsewhere(rule) { None } else { corrected(&rule.pattern, path, depth) }
-        };
-        let mut problems = Vec::new();
-        let mut is_reported = vec![false; unused.len()];
-        let sites = self.sites.contexts(SiteDecision::has_effect);
-        for (_, context) in sites {
-            let paths = changed_paths(&context, max_depth);
-            let mut check = |path: &Path, depth: usize, spelling: &Step, correct: Correction| {
-                for &index in
-                    variants(spelling).iter().filter_map(|variant| by_variant.get(variant)).flatten()
+    let without_typo = |rule: &Rule, path: &Path, depth: usize| {
+        if may_match_elsewhere(rule) { None } else { corrected(&rule.pattern, path, depth) }
+    };
+    let mut problems = Vec::new();
+    let mut is_reported = vec![false; unused.len()];
+    for (_, context) in sites.contexts(is_searched) {
+        let paths = changed_paths(&context, max_depth);
+        let mut check = |path: &Path, depth: usize, spelling: &Step, correct: Correction| {
+            for &index in variants(spelling).iter().filter_map(|variant| by_variant.get(variant)).flatten() {
+                if !is_reported[index]
+                    && let Some(meant) = correct(&unused[index], path, depth)
+                    && !names_cost(sites.differences.rules(), path, depth)
                 {
-                    if !is_reported[index]
-                        && let Some(meant) = correct(&unused[index], path, depth)
-                        && !self.names_cost(path, depth)
-                    {
-                        is_reported[index] = true;
-                        problems.push(misspelling(&unused[index], &meant));
-                    }
-                }
-            };
-
-            // Look for missing quotes in a path before its parents. A rule is reported only once, and the
-            // longer path may show more keys that need quotes.
-            for path in paths.iter().rev() {
-                for (depth, step) in path.0.iter().enumerate() {
-                    for part in parts_of(step) {
-                        check(path, depth, &part, &|rule, path, depth| {
-                            with_quotes(&rule.pattern, path, depth)
-                        });
-                    }
+                    is_reported[index] = true;
+                    problems.push(misspelling(&unused[index], &meant));
                 }
             }
-            for path in &paths {
-                for (depth, step) in path.0.iter().enumerate() {
-                    check(path, depth, step, &without_typo);
+        };
+
+        // Look for missing quotes in a path before its parents. A rule is reported only once, and the
+        // longer path may show more keys that need quotes.
+        for path in paths.iter().rev() {
+            for (depth, step) in path.0.iter().enumerate() {
+                for part in parts_of(step) {
+                    check(path, depth, &part, &|rule, path, depth| with_quotes(&rule.pattern, path, depth));
                 }
             }
         }
-        problems
-    }
-
-    /// Whether the cost rule of a path names its key at `depth`. That key is then a property of its own, however similar.
-    fn names_cost(&self, path: &Path, depth: usize) -> bool {
-        let cost = self.sites.differences.rules().at(path).resolved.cost.clone();
-        cost.is_some_and(|(_, rule)| rule.pattern.0.get(depth) == path.0.get(depth))
-    }
-
-    /// Finds `ref` rules that meet a differing object without their key, or a list of objects.
-    fn missing_reference_keys(&self) -> Vec<Problem> {
-        let differences = &self.sites.differences;
-        let mut problems: Vec<Problem> = Vec::new();
-        for path in differences.paths.since(1) {
-            let Some(rule) = &differences.rule_state(path).resolved.equality else { continue };
-            let Some(key) = rule.equalities.iter().find_map(Term::reference_key) else { continue };
-            let (pair, values) = (differences.pair_at(path), differences.paths.values(path));
-            let mut sides = [(&pair.old, values.old), (&pair.new, values.new)].into_iter();
-            let problem = sides.find_map(|(document, node)| reference_mistake(rule, key, document, node?));
-            if let Some(problem) = problem
-                && problems.iter().all(|other| other.span != Some(rule.span))
-            {
-                problems.push(problem);
+        for path in &paths {
+            for (depth, step) in path.0.iter().enumerate() {
+                check(path, depth, step, &without_typo);
             }
         }
-        problems
     }
+    problems
+}
+
+/// Whether the cost rule of a path names its key at `depth`. That key is then a property of its own, however similar.
+fn names_cost(rules: &Rules, path: &Path, depth: usize) -> bool {
+    let cost = rules.at(path).resolved.cost;
+    cost.is_some_and(|(_, rule)| rule.pattern.0.get(depth) == path.0.get(depth))
 }
 
 fn misspelling(rule: &Rule, meant: &Path) -> Problem {
@@ -129,26 +89,6 @@ fn misspelling(rule: &Rule, meant: &Path) -> Problem {
     let message = format!("`{pattern}` forces replacement but matches nothing; did you mean `{meant}`?");
     let note = format!("If `{meant}` is a different property, give it a cost such as `mutable`.");
     Problem::new(Code::RuleMisspelled, message, *span).with_note(note)
-}
-
-fn reference_mistake(rule: &Rule, key: &str, document: &Document, node: NodeId) -> Option<Problem> {
-    let Rule { pattern, span, equalities, .. } = rule;
-    let is_map = |node| type_of(document, node) == ValueType::Map;
-    let has_id = document.member(node, key).is_some_and(|id| type_of(document, id) != ValueType::Null);
-    let (message, note) = match type_of(document, node) {
-        ValueType::Map if !has_id => (
-            format!("an object at `{pattern}` has no `{key}`, so `ref` compares all of it"),
-            "Name the key that holds its ID, as in `ref(tunnelId)`.".to_owned(),
-        ),
-        // Warn about a list of objects only if `ref` is the rule's sole equality keyword. A list keyword
-        // beside it would pass `ref` on to the elements.
-        ValueType::List if equalities.len() == 1 && document.elements(node).any(is_map) => (
-            format!("`{pattern}` is a list, so `ref` compares all of it"),
-            format!("Write the rule for `{pattern}[*]`."),
-        ),
-        _ => return None,
-    };
-    Some(Problem::new(Code::RefKeyMissing, message, *span).with_note(note))
 }
 
 /// The path of a difference, and those inside its values: a block that is added or removed is one difference.

@@ -1,0 +1,18 @@
+//! The public API: a decision that a tool can execute.
+//!
+//! It runs the same comparison as a report does. But where a report would warn and assume the worst, it
+//! returns an error: `rule_set` refuses what is wrong for any documents, and `refusals` what is wrong for these.
+
+mod decision;
+mod error;
+mod refusals;
+mod result;
+mod rule_set;
+#[cfg(test)]
+mod tests;
+mod type_mismatches;
+
+pub use decision::{DiffOptions, classify_sample, diff};
+pub use error::{DiffError, DiffInput};
+pub use result::{Diff, DiffAction, ScalarType, TypeMismatch};
+pub use rule_set::RuleSet;

@@ -1,0 +1,95 @@
+//! Refuses a decision that probably rests on a mistake in valid rules.
+
+use super::error::{DiffError, DiffInput};
+use super::rule_set::RuleSet;
+use crate::decide::{DecidedSites, SiteContext, SiteDecision};
+use crate::kinds::{Action, OldIs};
+use crate::mistakes::{RuleUsage, missing_reference_key, misspelled_rules};
+use crate::rules::{Cost, ResolvedRules, Scope};
+use json_diff::diagnostic::{Code, Problem};
+use json_diff::diff::{PairId, Side};
+
+pub fn check_decision(sites: &DecidedSites, rules: &RuleSet) -> Result<(), DiffError> {
+    let mistake =
+        hidden_replacement(sites).or_else(|| unreadable_reference(sites)).or_else(|| unordered_values(sites));
+    if let Some(problem) = mistake {
+        return Err(rules.error(&problem));
+    }
+
+    match sites.contexts(SiteDecision::forces_replace).find(|(_, context)| may_be_drift(context)) {
+        Some((_, context)) => Err(drift_or_edit(&context)),
+        None => Ok(()),
+    }
+}
+
+/// Finds a misspelled rule for a key that is updated in place. A key that forces replacement anyway hides none.
+fn hidden_replacement(sites: &DecidedSites) -> Option<Problem> {
+    let is_update = |decision: SiteDecision| decision.has_effect() && !decision.forces_replace();
+    if !sites.decisions.iter().copied().any(is_update) {
+        return None;
+    }
+
+    let usage = RuleUsage::new(&sites.differences, &sites.differences.pairs.pair(PairId::MAIN).new);
+    misspelled_rules(sites, is_update, &usage.unused, &|_| false).into_iter().next()
+}
+
+/// Finds a replacement that is forced in an object whose ID `ref` could not read.
+fn unreadable_reference(sites: &DecidedSites) -> Option<Problem> {
+    let paths = &sites.differences.paths;
+    let mut holds_replacement = vec![false; paths.count()];
+    for (_, context) in sites.contexts(SiteDecision::forces_replace) {
+        let mut path = context.site.path;
+        while !holds_replacement[path.index()] {
+            holds_replacement[path.index()] = true;
+            path = paths.parent(path);
+        }
+    }
+
+    let mut forcing = paths.since(1).filter(|path| holds_replacement[path.index()]);
+    forcing.find_map(|path| missing_reference_key(&sites.differences, path))
+}
+
+/// Finds a replacement that `increase-only` or `decrease-only` forces because it cannot order two values.
+fn unordered_values(sites: &DecidedSites) -> Option<Problem> {
+    let (_, context) = sites
+        .contexts(SiteDecision::definitely_forces_replace)
+        .find(|(_, context)| context.misses_a_number() && context.is_set_on_both_sides())?;
+    let (_, rule) = context.resolved().cost.as_ref()?;
+
+    let message = format!(
+        "a value of `{}` is not a number, so any change would force replacement; add a keyword that reads it, \
+         such as `quantity`, `duration` or `null-is-missing`",
+        context.path()
+    );
+    Some(Problem::new(Code::NotANumber, message, rule.span))
+}
+
+/// Whether the rules allow this replacement only for an edit, although a state may also differ by drift.
+fn may_be_drift(context: &SiteContext) -> bool {
+    if context.old_is != OldIs::State {
+        return false;
+    }
+
+    // A block that is added or removed is one difference, so the rule can be on a value inside it.
+    let rules = context.differences.rules();
+    let inner_effect = context.effect_inside(&|level| tolerates_drift(&rules.state_at(level).resolved));
+    tolerates_drift(context.resolved()) || inner_effect.most == Action::Replace
+}
+
+fn tolerates_drift(resolved: &ResolvedRules) -> bool {
+    let replaces_only_for_edits = resolved.cost.as_ref().is_some_and(|(_, rule)| {
+        rule.words.iter().any(|term| term.word.cost() > Some(Cost::ChangesId) && term.has("local"))
+    });
+    replaces_only_for_edits || resolved.scope(Scope::IgnoreRemote).is_some()
+}
+
+fn drift_or_edit(context: &SiteContext) -> DiffError {
+    let message = format!(
+        "`{}` would force replacement, but its rules ignore drift, and a state cannot tell drift from an edit; \
+         pass the previous inputs, with oldIs: \"inputs\"",
+        context.path()
+    );
+    let old = context.differences.pairs.documents(PairId::MAIN).old;
+    let span = old.span(context.differences.main_node(context.site, Side::Old));
+    DiffError::new("drift-or-edit", message, DiffInput::Old).at(Some(span), old.source())
+}

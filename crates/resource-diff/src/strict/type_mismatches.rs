@@ -1,0 +1,106 @@
+//! Lists the changes in which only the type differs.
+//!
+//! ```text
+//! rules  ports: set
+//! old    {"size": "3", "ports": ["443", "80"]}
+//! new    {"size": 3,   "ports": [80, 443]}
+//!
+//! differences  size "3" -> 3, ports[0] "443" -> 80, ports[1] "80" -> 443
+//! mismatches   size "3" -> 3, ports[0] "80" -> 80,  ports[1] "443" -> 443
+//! ```
+//!
+//! The comparison pairs the unmatched elements of a set by position, so they are paired again here, by value.
+
+use super::result::{ScalarType, TypeMismatch};
+use crate::compare::Pairing;
+use crate::decide::{DecidedSites, SiteContext, SiteDecision};
+use crate::mismatch::is_lossless_mismatch;
+use crate::rules::{EqualityWord, has_equality};
+use json_diff::diff::{PathId, PathPart, Side};
+use json_diff::json::Document;
+use json_diff::kinds::ValueType;
+use json_diff::pulumi_value;
+
+/// One side of a difference. For a secret, its content.
+struct TypedScalar {
+    scalar_type: ScalarType,
+    json: String,
+}
+
+/// A difference with the cost that it has.
+struct ChangedSite<'a> {
+    context: SiteContext<'a>,
+    forces_replace: bool,
+}
+
+pub fn type_mismatches(sites: &DecidedSites) -> Vec<TypeMismatch> {
+    let mut mismatches = Vec::new();
+    let mut set_elements = Vec::new();
+    for (decision, context) in sites.contexts(SiteDecision::has_effect) {
+        let changed = ChangedSite { context, forces_replace: decision.forces_replace() };
+        if is_set_element(&context) {
+            set_elements.push(changed);
+        } else {
+            mismatches.extend(mismatch(&changed, &changed));
+        }
+    }
+
+    if !set_elements.is_empty() {
+        mismatches.extend(mismatches_in_sets(&set_elements));
+    }
+    mismatches
+}
+
+/// Compares the old value of one difference with the new value of another, or of the same one.
+fn mismatch(removed: &ChangedSite, added: &ChangedSite) -> Option<TypeMismatch> {
+    let old = scalar(&removed.context, Side::Old)?;
+    let new = scalar(&added.context, Side::New)?;
+    is_lossless_mismatch(&old.json, &new.json).then(|| TypeMismatch {
+        path: added.context.path().to_string(),
+        old_type: old.scalar_type,
+        new_type: new.scalar_type,
+        forces_replace: added.forces_replace,
+    })
+}
+
+fn scalar(context: &SiteContext, side: Side) -> Option<TypedScalar> {
+    let node = context.differences.paths.values(context.site.path).side(side)?;
+    pulumi_value::opened(context.documents.side(side), node, |document: &Document, node| {
+        let scalar_type = match pulumi_value::type_of(document, node) {
+            ValueType::String => ScalarType::String,
+            ValueType::Number => ScalarType::Number,
+            ValueType::Boolean => ScalarType::Boolean,
+            _ => return None,
+        };
+        Some(TypedScalar { scalar_type, json: document.raw(node).to_owned() })
+    })?
+}
+
+fn parent(context: &SiteContext) -> PathId {
+    context.differences.paths.parent(context.site.path)
+}
+
+fn is_set_element(context: &SiteContext) -> bool {
+    let is_element = matches!(context.differences.paths.part(context.site.path), PathPart::Index(_));
+    is_element && has_equality(context.differences.equalities_of(parent(context)), EqualityWord::Set)
+}
+
+fn mismatches_in_sets(elements: &[ChangedSite]) -> Vec<TypeMismatch> {
+    let keys = |side| elements.iter().map(|element| pairing_key(&element.context, side)).collect::<Vec<_>>();
+    let pairing = Pairing::by_text(&keys(Side::Old), &keys(Side::New));
+
+    let pairs = pairing.old_of_new.into_iter().zip(elements);
+    pairs.filter_map(|(removed, added)| mismatch(&elements[removed? as usize], added)).collect()
+}
+
+/// An old and a new element have the same key if they are in one set, have the same text, and exactly one of
+/// them is a string.
+fn pairing_key(context: &SiteContext, side: Side) -> Option<Vec<u8>> {
+    let TypedScalar { scalar_type, json } = scalar(context, side)?;
+    let is_string = scalar_type == ScalarType::String;
+    let text = if is_string { json.trim_matches('"') } else { json.trim_end_matches(".0") };
+    let is_old_the_string = is_string == (side == Side::Old);
+
+    let set = parent(context).index().to_le_bytes();
+    Some([&set[..], &[u8::from(is_old_the_string)], text.as_bytes()].concat())
+}
