@@ -22,6 +22,7 @@ export default defineConfig({
         replacement: path("dist/js/generated/provider-facts.js"),
       },
       { find: /^whyreplace\/(catalogue|cloudformation-schemas)$/, replacement: path("js/generated/$1.ts") },
+      { find: /^whyreplace\/diff$/, replacement: path("js/diff/node-bundle.ts") },
       { find: /^whyreplace\/html$/, replacement: path("js/html.ts") },
       { find: /^#package\/(.*)\.js$/, replacement: path("js/$1.ts") },
       { find: /^\.\.?\/wasm\//, replacement: path("dist/js/wasm/") },

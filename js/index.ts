@@ -1,4 +1,4 @@
-import { instantiateFrom, isStarted, start } from "./bridge/module.js";
+import { runtime } from "./bridge/module.js";
 import { packedModule } from "./bridge/packed.js";
 
 export * from "./api/exports.js";
@@ -10,7 +10,5 @@ export * from "./api/exports.js";
  * @param source A URL, response, bytes or compiled module to use instead of the bundled module.
  */
 export function init(source?: string | object): Promise<void> {
-  return start(async () => {
-    if (source !== undefined || !isStarted()) await instantiateFrom(source ?? (await packedModule()));
-  });
+  return runtime.init(source, packedModule);
 }

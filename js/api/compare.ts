@@ -2,19 +2,17 @@
 
 import {
   type EncodedDocument,
-  encodedSide,
   isObjectInput,
   type OptionDocuments,
   rereadableLength,
 } from "../bridge/documents.js";
-import { isPlainData, isPlainObject, type Step } from "../bridge/encode.js";
+import { encodePair } from "../bridge/encode-pair.js";
 import { Handle } from "../bridge/handle.js";
-import { isIgnored } from "../bridge/ignored.js";
-import { type LiveValues, liveValues } from "../bridge/live-values.js";
+import { liveValues } from "../bridge/live-values.js";
 import { buffer, call, optionBuffers } from "../bridge/module.js";
 import { checkedOptions } from "../bridge/options.js";
 import type { PairReportRow } from "../bridge/rows.js";
-import { compareData } from "../bridge/same-data.js";
+import { sampleTest } from "../bridge/samples.js";
 import { comparisonOf } from "../lazy/reports.js";
 import type { JsonInput, Options } from "../model/options.js";
 import type { Comparison } from "../model/report.js";
@@ -37,7 +35,7 @@ export function compareDocuments(
   options?: Options,
 ): Comparison {
   const live = liveValues(options);
-  const { oldText, newText, oldData } = encodePair(old, now, live, options);
+  const { oldText, newText, oldData } = encodePair(old, now, live, sampleTest(options));
   const given = checkedOptions(options, false, live);
 
   // The core compares the documents only when a field of the result needs it.
@@ -64,39 +62,6 @@ export function compareDocuments(
   const [rules] = given;
   const knownResult = identicalRow(handle, rules, shapeOf(oldData, options));
   return comparisonOf(handle, live, options, knownResult);
-}
-
-interface EncodedPair {
-  oldText: EncodedDocument;
-  newText: EncodedDocument;
-  /** The old document, if it is an object of plain JSON data and no replacer applies. */
-  oldData: Readonly<Record<string, unknown>> | undefined;
-}
-
-/** Serializes both documents. Plain data takes the faster `JSON.stringify`, and only once if both sides are the same. */
-function encodePair(
-  old: JsonInput | null,
-  now: JsonInput | null,
-  live: LiveValues,
-  options: Options | undefined,
-): EncodedPair {
-  const oldObject = live.replacer === undefined && isPlainObject(old) ? old : undefined;
-  if (oldObject && isPlainObject(now)) {
-    const result = compareData(oldObject, now);
-    if (result !== "not-data") {
-      const oldText = JSON.stringify(oldObject);
-      return { oldText, newText: result === "same" ? oldText : JSON.stringify(now), oldData: oldObject };
-    }
-  }
-
-  // At least one side needs the general encoder.
-  const ignored = { depth: 1, has: (steps: readonly Step[]) => isIgnored(steps, options) };
-  const oldData = oldObject && isPlainData(oldObject) ? oldObject : undefined;
-  return {
-    oldText: oldData ? JSON.stringify(oldData) : encodedSide(old, "old", live, ignored),
-    newText: encodedSide(now, "new", live, ignored),
-    oldData,
-  };
 }
 
 /** Whether the options allow a cached result for identical objects. */

@@ -1,8 +1,8 @@
 import { warnOfIgnoredCosts } from "../bridge/rule-warnings.js";
 import { checkRules } from "../bridge/rules.js";
-import type { WordName } from "../generated/catalogue.js";
 import type { Diagnostic } from "../generated/types.js";
 import type { RuleSet } from "../model/options.js";
+import type { SpelledRules } from "../model/spelled-rules.js";
 import { diagnosticLine } from "../render/text/diagnostics.js";
 
 /** Thrown by {@link defineRules} for an invalid rule set. */
@@ -16,23 +16,6 @@ export class RuleError extends Error {
     this.diagnostics = diagnostics;
   }
 }
-
-/** A keyword that is not a string literal, and so cannot be checked. */
-type Computed<Word extends string> = Word extends unknown
-  ? Record<never, never> extends Record<Word, 1>
-    ? Word
-    : never
-  : never;
-
-type Spelled<Word extends string> =
-  | WordName
-  | `${WordName}(${string}`
-  | `${string} ${string}`
-  | Computed<Word>;
-
-type SpelledRules<Word extends string> = Readonly<
-  Record<string, Readonly<Record<string, Spelled<Word> | readonly Spelled<Word>[]>>>
->;
 
 /**
  * Validates a rule set and returns it. Call it once at startup, so that a typo stops a provider before it compares anything:

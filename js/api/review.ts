@@ -11,8 +11,10 @@ import type { Step } from "../bridge/encode.js";
 import { Handle } from "../bridge/handle.js";
 import { isIgnored } from "../bridge/ignored.js";
 import { type LiveValues, liveValues } from "../bridge/live-values.js";
-import { buffer, call, optionBuffers, type Pointer } from "../bridge/module.js";
+import { buffer, call, optionBuffers } from "../bridge/module.js";
 import { checkedOptions } from "../bridge/options.js";
+import type { Pointer } from "../bridge/runtime.js";
+import { sampleTest } from "../bridge/samples.js";
 import { planOf } from "../lazy/reports.js";
 import type { JsonInput, PlanOptions } from "../model/options.js";
 import type { Plan } from "../model/report.js";
@@ -54,8 +56,8 @@ function encodedList(
     const names = [address, type].flatMap((name) => (typeof name === "string" && name !== "" ? [name] : []));
     const { rules } = options;
     return names.length === 0
-      ? isIgnored(steps, { rules })
-      : names.some((name) => isIgnored(steps, { type: name, rules }));
+      ? isIgnored(steps, sampleTest({ rules }))
+      : names.some((name) => isIgnored(steps, sampleTest({ type: name, rules })));
   };
   return encoded(resources.map(withBothSides), "plan", live, { depth: 3, has });
 }

@@ -165,6 +165,10 @@ class JsonWriter {
       value = plain(content, String(key));
     }
 
+    // `toJSON` turns an invalid date into null, which would make all of them equal.
+    if (value === null && this.#live?.isStrict && isDate(content))
+      throw this.#refusal("an invalid Date", path, "pass a valid date or null");
+
     if (isSecret(current.value)) {
       if (this.#live !== undefined) this.#live.hasSecrets = true;
       this.#out.push(SECRET_START);
@@ -210,7 +214,12 @@ class JsonWriter {
     }
   }
 
-  #refusal(what: string, path: string, remedy = "it cannot be represented in JSON"): TypeError {
+  #defaultRemedy(): string {
+    const reason = "it cannot be represented in JSON";
+    return this.#live?.isStrict ? `${reason}; convert it in a \`replacer\`, or \`ignore\` its path` : reason;
+  }
+
+  #refusal(what: string, path: string, remedy = this.#defaultRemedy()): TypeError {
     const place = this.#publicPath(path);
     const subject =
       path === "" ? `${this.#name} is ${what}` : `${this.#name} contains ${what}${place && ` at ${place}`}`;
@@ -280,6 +289,8 @@ const CONTENT_ELSEWHERE: readonly ContentElsewhere[] = [
 
 const can = (value: object, method: string) =>
   typeof (value as Record<string, unknown>)[method] === "function";
+
+const isDate = (value: unknown): boolean => Object.prototype.toString.call(value) === "[object Date]";
 
 function isIterable(value: object): boolean {
   return Symbol.iterator in value || Symbol.asyncIterator in value;

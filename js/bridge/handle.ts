@@ -8,7 +8,7 @@ import type { FindingDetail, UnlistedKeys, UnlistedKind } from "../generated/typ
 import type { ComparisonHandle } from "../wasm/whyreplace.js";
 import { checkedInteger } from "./arguments.js";
 import type { OptionDocuments } from "./documents.js";
-import { allocatedBytes, call, currentInstance, optionBuffers } from "./module.js";
+import { allocatedBytes, call, optionBuffers, runtime } from "./module.js";
 import { checkUnlistedKind } from "./options.js";
 import type { PairReportRow, PlanRow } from "./rows.js";
 
@@ -38,7 +38,7 @@ function notEvictable(): never {
 
 /** A comparison in WebAssembly memory, valid until it is disposed or the module restarts. */
 export class Handle {
-  readonly #instance = currentInstance();
+  readonly #instance = runtime.instance;
   readonly #make: () => ComparisonHandle;
   readonly #length: number;
   #held: ComparisonHandle | undefined;
@@ -63,7 +63,7 @@ export class Handle {
   /** Returns the comparison, and makes it if it is not in memory. */
   #restore(): ComparisonHandle {
     if (this.#isDisposed) throw new Error("this report has been disposed; run the comparison again");
-    if (this.#instance !== currentInstance()) {
+    if (this.#instance !== runtime.instance) {
       throw new Error("this report was lost when the WebAssembly module restarted; run the comparison again");
     }
 
@@ -116,7 +116,7 @@ export class Handle {
     if (this === latest) latest = undefined;
     if (this === previous) previous = undefined;
 
-    if (this.#instance === currentInstance()) this.#metered(() => this.#held?.free());
+    if (this.#instance === runtime.instance) this.#metered(() => this.#held?.free());
     this.#held = undefined;
   }
 
@@ -173,7 +173,7 @@ export class Handle {
   }
 
   get isUsable(): boolean {
-    return !this.#isDisposed && this.#instance === currentInstance();
+    return !this.#isDisposed && this.#instance === runtime.instance;
   }
 
   /** Returns the same plan with the secrets of `other` masked too, or undefined if that would change nothing. */

@@ -8,6 +8,8 @@ export interface LiveValues {
   readonly warnings: Diagnostic[];
   /** Whether a document has a value from `secret()`. */
   hasSecrets: boolean;
+  /** For `diff`: refuse an invalid `Date`, and give each refusal a remedy. */
+  readonly isStrict?: boolean;
 }
 
 /** An invalid replacer is left to `checkedOptions`, which runs later. */

@@ -5,7 +5,6 @@ import type {
   Dialect,
   FieldAction,
   LimitOptions,
-  OldIs,
   Override,
   ThreeWayPolicy,
   UnlistedKind,
@@ -14,7 +13,9 @@ import type { JsonInput, Options, PlanOptions } from "../model/options.js";
 import { checkObject } from "./arguments.js";
 import { encodedSide, isObjectInput, type OptionDocuments } from "./documents.js";
 import type { LiveValues } from "./live-values.js";
+import { type Check, checkFields, OLD_IS, oneOf, REPLACER, TYPE, unknownName } from "./option-checks.js";
 import { encodedRules } from "./type-rules.js";
+import { areValidRules } from "./valid-rules.js";
 
 const RENAMED = {
   olds: "oldIs",
@@ -55,13 +56,6 @@ const OF_A_PLAN: readonly string[] = [
   "replacer",
 ] satisfies (keyof PlanOptions)[];
 
-/** An option's validator and a description of the expected value. */
-type Check = [is: (value: unknown) => boolean, expected: string];
-
-const oneOf = (...words: string[]): Check => [
-  (value) => typeof value === "string" && words.includes(value),
-  words.map((word) => `"${word}"`).join(" or "),
-];
 const paths: Check = [
   (value) => Array.isArray(value) && value.every((path) => typeof path === "string"),
   "a list of property paths",
@@ -90,7 +84,7 @@ const isOverride = (value: Partial<Record<keyof Override, unknown>> | null) =>
   FIELD_ACTIONS.includes(value.action as string);
 
 const OPTIONS: Record<Exclude<keyof Options, keyof typeof RENAMED>, Check> = {
-  type: [(value) => typeof value === "string" && value !== "", "a non-empty string"],
+  type: TYPE,
   rules: document,
   facts: [isProviderFacts, 'the object that "whyreplace/provider-facts" exports'],
   providerDiff: document,
@@ -101,7 +95,7 @@ const OPTIONS: Record<Exclude<keyof Options, keyof typeof RENAMED>, Check> = {
     (value) => Array.isArray(value) && value.every(isOverride),
     `a list of {path, action, reason}, where the action is one of ${FIELD_ACTIONS.join(", ")}`,
   ],
-  oldIs: oneOf("inputs", "state" satisfies OldIs),
+  oldIs: OLD_IS,
   dialect: oneOf("json", "pulumi" satisfies Dialect),
   ignoreChanges: paths,
   updateMask: [(value) => value === "*" || paths[0](value), '"*" or a list of property paths'],
@@ -110,7 +104,7 @@ const OPTIONS: Record<Exclude<keyof Options, keyof typeof RENAMED>, Check> = {
   deleteBeforeReplace: [(value) => typeof value === "boolean", "true or false"],
   reveal: paths,
   limits: [(value) => typeof value === "object" && value !== null, "an object"],
-  replacer: [(value) => typeof value === "function", "a function"],
+  replacer: REPLACER,
 };
 
 const LIMITS: Record<keyof LimitOptions, Check> = { depth: limit, bytes: limit };
@@ -131,7 +125,7 @@ export function checkedOptions(given?: Options, isOfPlan = false, live?: LiveVal
   const optional = (value: JsonInput | null | undefined, name: string) =>
     value === undefined ? undefined : encodedSide(value, name, live);
   return [
-    rules === undefined ? undefined : encodedRules(rules, rest.type),
+    rules === undefined ? undefined : encodedRules(rules, rest.type, areValidRules),
     optional(providerDiff, "providerDiff"),
     optional(updateOutputs, "updateOutputs"),
     optional(remote, "remote"),
@@ -165,23 +159,9 @@ function checkHoldForPlan(options: Options) {
   }
 }
 
-function checkFields(fields: object, checks: Readonly<Record<string, Check>>, what: string) {
-  for (const [name, value] of Object.entries(fields)) {
-    const check = Object.hasOwn(checks, name) ? checks[name] : undefined;
-    if (check === undefined) throw unknownName(name, what, Object.keys(checks));
-    const [is, expected] = check;
-    if (value !== undefined && !is(value)) throw new TypeError(`the ${what} "${name}" must be ${expected}`);
-  }
-}
-
 const UNLISTED_KINDS: readonly string[] = ["unchanged", "unmanaged", "ignored"] satisfies UnlistedKind[];
 
 /** Throws if `which` is not a valid key kind. */
 export function checkUnlistedKind(which: UnlistedKind) {
   if (!UNLISTED_KINDS.includes(which)) throw unknownName(which, "key kind", UNLISTED_KINDS);
-}
-
-/** Creates an error that lists the valid names. */
-export function unknownName(name: string, what: string, names: readonly string[]) {
-  return new TypeError(`unknown ${what} "${name}"; expected one of: ${names.join(", ")}`);
 }

@@ -1,21 +1,12 @@
-// Loads the module from a script that embeds it as gzipped Base64. Unlike a .wasm file, a script needs neither bundler
-// configuration nor a `connect-src` in the Content Security Policy.
+// Loads the large module from the script that embeds it.
+
+import { compileEmbedded } from "./embedded.js";
 
 /** module-text.js could not be loaded. */
 export class NoModule extends Error {}
 
 export async function packedModule(): Promise<WebAssembly.Module> {
-  const embedded = await text();
-  // The hosted page embeds the module's bytes as they are. Other builds embed them as gzip in Base64.
-  if (embedded.startsWith("\0asm")) return WebAssembly.compile(toBytes(embedded));
-  const stream = new Response(toBytes(atob(embedded))).body?.pipeThrough(new DecompressionStream("gzip"));
-  return WebAssembly.compile(await new Response(stream).arrayBuffer());
-}
-
-function toBytes(binary: string): Uint8Array<ArrayBuffer> {
-  const bytes = new Uint8Array(binary.length);
-  for (let index = 0; index < binary.length; index++) bytes[index] = binary.charCodeAt(index);
-  return bytes;
+  return compileEmbedded(await text());
 }
 
 async function text(): Promise<string> {

@@ -3,7 +3,8 @@
 import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { reviewOnce } from "../api/review.js";
 import { SHORT } from "../bridge/documents.js";
-import { filledBuffer, type Pointer } from "../bridge/module.js";
+import { runtime } from "../bridge/module.js";
+import type { Pointer } from "../bridge/runtime.js";
 import { mayBeSavedReport } from "../compat/detect-report.js";
 import type { PlanOptions } from "../model/options.js";
 import type { Plan } from "../model/report.js";
@@ -20,7 +21,7 @@ export function reviewLargeFile(file: string, options: PlanOptions): Plan | unde
   startProgress();
   const load = (): Pointer =>
     // Allocate one spare byte, so that a file that has grown since it was measured fails the length check.
-    filledBuffer(size + 1, (target) => {
+    runtime.filledBuffer(size + 1, (target) => {
       try {
         const length = readInto(file, target);
         if (length !== size) throw new Error("the file changed while it was being read");

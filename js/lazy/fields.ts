@@ -4,7 +4,7 @@ import { fixOf } from "../advice/index.js";
 import { type Assessment, assessmentOf } from "../bridge/assessments.js";
 import { unwrapSecrets } from "../bridge/live-values.js";
 import { adviceOf, analysisOf, type FieldSource, SOURCE, sourceOf } from "../bridge/source.js";
-import { typeWarnings } from "../bridge/type-rules.js";
+import { typeWarnings } from "../bridge/valid-rules.js";
 import { aliasAffects, aliasDiagnostics, aliasFindings } from "../compat/aliases.js";
 import { FIELDS_TOGETHER, SEPARATE_FIELDS } from "../generated/plan-fields.js";
 import type {

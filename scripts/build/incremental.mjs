@@ -5,9 +5,10 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { root } from "../process.mjs";
-import { buildPage, buildTypeScript, placeElement, placeModule, writeBindings } from "./build.mjs";
+import { buildPage, buildTypeScript, bundleDiff, placeElement } from "./build.mjs";
 import { bindingsFolder, developmentStamp, packageFolder, packGuard, wasmFile } from "./built.mjs";
 import { placeProviderFacts } from "./facts-module.mjs";
+import { DIFF_MODULE, MAIN_MODULE, placeDevelopmentModule } from "./modules.mjs";
 import { cargoBuildWasm } from "./toolchain.mjs";
 
 const SCRIPT_INPUTS = [
@@ -23,20 +24,21 @@ const SCRIPT_INPUTS = [
 
 /**
  * Brings dist/ up to date with the sources.
- * @param {{ page: boolean, bundles?: boolean }} options Without `bundles`, builds only the generated modules that js/ imports.
+ * @param {{ page: boolean, bundles?: boolean, diff?: boolean }} options Without `bundles`, builds only the
+ * generated modules that js/ imports. Without `diff`, skips `whyreplace/diff`, which the page does not use.
  * @returns {void}
  */
-export function buildIncrementally({ page, bundles = true }) {
-  const module = cargoBuildWasm("wasm-dev");
+export function buildIncrementally({ page, bundles = true, diff = true }) {
+  const modules = diff ? [MAIN_MODULE, DIFF_MODULE] : [MAIN_MODULE];
+  const compiled = modules.map((module) => ({ module, file: cargoBuildWasm(module.crate, "wasm-dev") }));
   mkdirSync(packageFolder, { recursive: true });
   writeFileSync(packGuard, "*\n");
-  step("module", [module], () => {
-    writeBindings(module);
-    placeModule(join(bindingsFolder, "whyreplace_bg.wasm"));
-  });
+  for (const { module, file } of compiled)
+    step(module.crate, [file], () => placeDevelopmentModule(module, file));
   step("facts", ["data/providers", "js/generated", "scripts"], placeProviderFacts);
   if (!bundles) return;
   step("scripts", SCRIPT_INPUTS, buildTypeScript);
+  if (diff) step("diff", [...SCRIPT_INPUTS, join(bindingsFolder, "diff.js")], bundleDiff);
   step("element", [...SCRIPT_INPUTS, "www"], placeElement);
   if (page)
     step("page", [...SCRIPT_INPUTS, "www", "docs", "SECURITY.md", "CHANGELOG.md", wasmFile], buildPage);

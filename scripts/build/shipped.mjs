@@ -83,11 +83,12 @@ export function billOfMaterials(components) {
   };
 }
 
-/** What cargo links into the module; the standard library is in no lock file. */
+/** What cargo links into the modules; the standard library is in no lock file. */
 function crates() {
   const linked = cargo(
     "tree",
     "--package=whyreplace",
+    "--package=resource-diff-wasm",
     "--edges=normal,no-proc-macro",
     `--target=${TARGET}`,
     "--prefix=none",

@@ -38,16 +38,16 @@ export function ensureWasmToolchain(say, allowSystemPackages = true) {
   if (!debianToolchain()) throw new Error(HELP);
 }
 
-/** Builds the library for WebAssembly and returns the module's path. */
-export function cargoBuildWasm(profile = "release") {
+/** Builds a crate for WebAssembly and returns the module's path. */
+export function cargoBuildWasm(crate, profile = "release") {
   const toolchain = wasmToolchain();
   const remap = JSON.stringify(remapFlags(toolchain));
   const config = `target.${TARGET}.rustflags=${remap}`;
   // As a Rust library, too, it would keep each function for others: none that has one caller would become a part of it.
-  const kind = ["--package", "whyreplace", "--lib", "--crate-type", "cdylib"];
+  const kind = ["--package", crate, "--lib", "--crate-type", "cdylib"];
   const args = ["rustc", "--locked", "--profile", profile, ...kind, "--config", config, ...toolchain.args];
   run(toolchain.cargo, args, { env: toolchain.env });
-  return join(toolchain.targetDir, TARGET, profile, "whyreplace.wasm");
+  return join(toolchain.targetDir, TARGET, profile, `${crate.replaceAll("-", "_")}.wasm`);
 }
 
 /** Runs clippy on the library as it is compiled for WebAssembly; with --release it shares what the build made. */

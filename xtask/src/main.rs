@@ -5,12 +5,12 @@ use std::{env, fs, io, process::ExitCode};
 use wasm_bindgen_cli_support::Bindgen;
 
 const USAGE: &str =
-    "usage: cargo xtask bindings MODULE.wasm OUT_FOLDER\n       cargo xtask gzip FILE OUT_FILE";
+    "usage: cargo xtask bindings MODULE.wasm OUT_FOLDER NAME\n       cargo xtask gzip FILE OUT_FILE";
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = env::args().skip(1).collect();
     let result = match arguments.as_slice() {
-        [command, wasm, out] if command == "bindings" => write_bindings(wasm, out),
+        [command, wasm, out, name] if command == "bindings" => write_bindings(wasm, out, name),
         [command, file, out] if command == "gzip" => {
             gzip(file, out).map_err(|error| format!("{file}: {error}"))
         }
@@ -37,9 +37,10 @@ fn gzip(file: &str, out: &str) -> io::Result<()> {
     fs::write(out, compressed)
 }
 
-fn write_bindings(wasm: &str, out: &str) -> Result<(), String> {
+fn write_bindings(wasm: &str, out: &str, name: &str) -> Result<(), String> {
     Bindgen::new()
         .input_path(wasm)
+        .out_name(name)
         .web(true)
         .and_then(|bindgen| {
             bindgen

@@ -24,6 +24,7 @@ const ORDER = [
   "facts",
   "model",
   "bridge",
+  "diff",
   "tools",
   "advice",
   "compat",

@@ -1,7 +1,7 @@
 // The worker holds the documents and the report. The page requests only the parts that it displays.
 
 import { areYamlDocuments, isDiff } from "#package/api/pasted.js";
-import { call, instantiateFrom, start } from "#package/bridge/module.js";
+import { call, runtime } from "#package/bridge/module.js";
 import { type BothSides, splitSides } from "#package/bridge/sides.js";
 import { topLevelKeysOf } from "#package/bridge/source.js";
 import { isPlan } from "#package/model/resources.js";
@@ -45,7 +45,7 @@ let facts: Settings["facts"] | null;
 
 const METHODS = {
   async start(module: WebAssembly.Module): Promise<void> {
-    await start(() => instantiateFrom(module));
+    await runtime.init(module, async () => module);
   },
   async classify(source: Source): Promise<InputKind> {
     const content = await readSource(source);

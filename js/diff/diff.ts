@@ -1,0 +1,58 @@
+// Passes two objects to `resource_diff::diff`, which makes the decision.
+
+import { type EncodedPair, encodePair } from "../bridge/encode-pair.js";
+import type { SampleTest } from "../bridge/ignored.js";
+import type { LiveValues } from "../bridge/live-values.js";
+import { checkDocument, checkOptions } from "./arguments.js";
+import { runtime } from "./module.js";
+import { rulesFor } from "./rules.js";
+import type { Diff, DiffOptions } from "./types.js";
+
+/**
+ * Decides what an existing resource needs, from its old and new properties.
+ *
+ * ```js
+ * const rules = { "*": { name: "immutable" } };
+ * diff({ name: "a" }, { name: "b" }, { rules, oldIs: "inputs" }).action; // "replace"
+ * ```
+ *
+ * @throws TypeError for an invalid rule, option or document.
+ */
+export function diff<Word extends string = string>(
+  old: object,
+  now: object,
+  options: DiffOptions<Word>,
+): Diff {
+  checkDocument(old, "old");
+  checkDocument(now, "new");
+  checkOptions(options);
+
+  const { oldText, newText } = encodeStrictly(old, now, options);
+  const { rules, type, oldIs } = options;
+  const handle = rulesFor(rules, type);
+  const result: Diff | string = runtime.call(() =>
+    handle.diff(runtime.buffer(oldText), runtime.buffer(newText), type, oldIs === "state"),
+  );
+
+  if (typeof result === "string") throw new TypeError(result);
+  return result;
+}
+
+/** Encodes as `compare` does, but throws where that warns of hidden state. */
+function encodeStrictly(old: object, now: object, options: DiffOptions): EncodedPair {
+  const live: LiveValues = { replacer: options.replacer, warnings: [], hasSecrets: false, isStrict: true };
+  const pair = encodePair(old, now, live, sampleTest(options));
+
+  const hidden = live.warnings[0];
+  if (hidden !== undefined)
+    throw new TypeError(`${hidden.document}: ${hidden.message}; pass a \`replacer\` that returns its data`);
+  return pair;
+}
+
+function sampleTest({ rules, type }: DiffOptions): SampleTest {
+  return (old, now, expected) => {
+    const handle = rulesFor(rules, type);
+    const classify = () => handle.classifySample(runtime.buffer(old), runtime.buffer(now), type);
+    return runtime.call(classify) === expected;
+  };
+}

@@ -1,0 +1,6 @@
+// The exports that all entry points of `whyreplace/diff` share. Each adds its own `init`.
+
+export type { RulesFor } from "../model/options.js";
+export { unknown } from "../model/plan-entry.js";
+export { diff } from "./diff.js";
+export type { Diff, DiffOptions, TypeMismatch } from "./types.js";

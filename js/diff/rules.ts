@@ -1,0 +1,60 @@
+// Keeps parsed rules in the module, so that a repeated call does not parse them again.
+
+import { isPlainObject, jsonText } from "../bridge/encode.js";
+import { encodedRules, type RuleObject } from "../bridge/type-rules.js";
+import type { RulesHandle } from "../wasm/diff.js";
+import { runtime } from "./module.js";
+
+/** Beyond either limit, the cache starts over. That bounds the memory if every call has other rules. */
+const MAX_CACHED_TEXTS = 4096;
+const MAX_CACHED_LENGTH = 2_000_000;
+
+const emptyCache = () => ({ handles: new Map<string, RulesHandle>(), length: 0, instance: runtime.instance });
+let cache = emptyCache();
+
+/** The rule objects that were valid as a whole when they were first passed. */
+const checked = new WeakSet<object>();
+
+/**
+ * Returns the parsed rules for a type. Use them at once, because the next call can free them.
+ *
+ * @throws TypeError if a rule is invalid.
+ */
+export function rulesFor(rules: RuleObject, type: string | undefined): RulesHandle {
+  return parsed(encodedRules(rules, type, mayNarrow) as string);
+}
+
+/** For a type without an entry, the module gets the whole set, and refuses if it names other types. */
+function mayNarrow(rules: RuleObject, type: string): boolean {
+  if (!checked.has(rules)) {
+    parsed(jsonText(rules, "rules"));
+    checked.add(rules);
+  }
+  return Object.hasOwn(rules, type) && isPlainObject(rules[type]);
+}
+
+function parsed(text: string): RulesHandle {
+  // A trap discards the module's memory, and with it everything that the handles point to.
+  if (cache.instance !== runtime.instance) cache = emptyCache();
+  const known = cache.handles.get(text);
+  if (known !== undefined) return known;
+
+  const handle = runtime.call(({ RulesHandle }) => new RulesHandle(runtime.buffer(text)));
+  const refusal = handle.refusal();
+  if (refusal !== undefined) {
+    handle.free();
+    throw new TypeError(refusal);
+  }
+
+  remember(text, handle);
+  return handle;
+}
+
+function remember(text: string, handle: RulesHandle): void {
+  if (cache.handles.size >= MAX_CACHED_TEXTS || cache.length > MAX_CACHED_LENGTH) {
+    for (const each of cache.handles.values()) each.free();
+    cache = emptyCache();
+  }
+  cache.handles.set(text, handle);
+  cache.length += text.length;
+}

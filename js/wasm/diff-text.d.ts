@@ -1,0 +1,3 @@
+/** The compressed module of `whyreplace/diff` as text. The build writes it to dist/js/wasm/. */
+declare const text: string;
+export default text;
