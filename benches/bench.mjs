@@ -17,6 +17,7 @@ import { create } from "jsondiffpatch";
 import microdiff from "microdiff";
 import { benchmarkCli, pairCli } from "./cli.mjs";
 import { pair, resources, SCENARIOS, stackExports } from "./data.mjs";
+import { benchmarkDiff } from "./diff.mjs";
 import { medians, peakMemory, printPeakMemory, printRow } from "./measure.mjs";
 import { cpuTime, loadBuild, minimums, printPair } from "./paired.mjs";
 import { PLANS } from "./plan-data.mjs";
@@ -111,6 +112,7 @@ async function againstLibraries() {
     measured(what, { inputs: row.inputs, engines: { ...checkedEngines(row, build), ...row.others } }, goals);
   }
   if (STACK_ROW.includes(wanted)) benchmarkStack(build);
+  await benchmarkDiff(wanted);
   benchmarkCli(wanted);
   if (wantsMemory) memory();
 }

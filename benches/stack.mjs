@@ -8,6 +8,7 @@ import { cpuTime, minimums, printPair } from "./paired.mjs";
 
 /** @typedef {import("./paired.mjs").Build} Build */
 /** @typedef {{ old: object, now: object, type: string }} StackResource */
+/** @typedef {(resource: { name: string, desiredCount: number, tags: Record<string, string> }) => void} Edit */
 
 export const STACK_ROW = "stack of 2,000 objects, 80 types, rules for 200, 5 % changed";
 
@@ -26,7 +27,7 @@ const EFFORT = { rounds: 5, seconds: 2 };
  * @returns {void}
  */
 export function benchmarkStack(build, other) {
-  const stack = makeStack();
+  const stack = makeStack(STEP);
   const engines = [replaces(build), other === undefined ? differsAsText : replaces(other)];
   const times = minimums(
     engines.map((engine) => () => cpuTime(() => assert.equal(stack.filter(engine).length, RESOURCES / STEP))),
@@ -41,12 +42,21 @@ export function benchmarkStack(build, other) {
   printRow(STACK_ROW, `${ours.toFixed(0)} ms`, `${(ours / plain).toFixed(1)} x JSON.stringify ${goal}`);
 }
 
-/** @returns {StackResource[]} The two sides of a resource share no objects. */
-function makeStack() {
+/** @type {Edit} */
+function rename(resource) {
+  resource.name += "-renamed";
+}
+
+/**
+ * @param {number} step One resource in this many is edited.
+ * @param {Edit} edit
+ * @returns {StackResource[]} The two sides of a resource share no objects.
+ */
+export function makeStack(step, edit = rename) {
   return resources(RESOURCES, RESOURCES).map(([text = ""], index) => {
     const [old, now] = [JSON.parse(text), JSON.parse(text)];
-    if (index % STEP === 0) now.name += "-renamed";
-    // The second term spreads the renamed resources over all types.
+    if (index % step === 0) edit(now);
+    // The second term spreads the edited resources over all types.
     return { old, now, type: `Type${(index + Math.floor(index / USED_TYPES)) % USED_TYPES}` };
   });
 }
@@ -56,14 +66,19 @@ function makeStack() {
  * @returns {(resource: StackResource) => boolean}
  */
 function replaces({ compare, defineRules }) {
-  const entries = Array.from({ length: RULE_TYPES }, (_, index) => [`Type${index}`, rulesOfType(index)]);
-  const rules = defineRules(Object.fromEntries(entries));
+  const rules = defineRules(makeRules());
   return ({ old, now, type }) => {
     const comparison = compare(old, now, { type, rules });
     const { action } = comparison.verdict;
     comparison.dispose();
     return action === "replace";
   };
+}
+
+/** @returns {Record<string, Record<string, string | string[]>>} */
+export function makeRules() {
+  const entries = Array.from({ length: RULE_TYPES }, (_, index) => [`Type${index}`, rulesOfType(index)]);
+  return Object.fromEntries(entries);
 }
 
 /** @param {number} index Makes the rules of each type distinct. */

@@ -1,61 +1,48 @@
 //! Finds rules whose path has a typo, such as `regoin: immutable` beside a changed `region`.
 
+use super::spelling_index::{SpellingIndex, are_similar};
 use crate::decide::{DecidedSites, SiteContext, SiteDecision};
-use crate::rules::{Cost, Rule, Rules, Term};
+use crate::rules::{Rule, Rules};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::kinds::ValueType;
 use json_diff::path::{Path, Step, unquoted_steps};
 use json_diff::pulumi_value::type_of;
-use std::collections::{BTreeMap, BTreeSet};
-use std::ops::RangeInclusive;
+use std::collections::BTreeSet;
 use std::rc::Rc;
-
-/// Shorter keys, such as `min` and `max`, resemble each other by chance, so only their transpositions count.
-const KEY_LENGTHS: RangeInclusive<usize> = 4..=64;
 
 /// Returns what a rule's pattern should be to match a path, if it has one kind of mistake in the step at a depth.
 type Correction<'c> = &'c dyn Fn(&Rule, &Path, usize) -> Option<Path>;
 
 /// Finds `unused` rules that would force replacement, and that would match the path of a searched difference
-/// but for a typo or missing quotes.
+/// but for a typo or missing quotes. `index` must have those rules, and may have more.
 pub fn misspelled_rules(
     sites: &DecidedSites,
     is_searched: fn(SiteDecision) -> bool,
+    index: &SpellingIndex,
     unused: &[Rc<Rule>],
     may_match_elsewhere: &dyn Fn(&Rule) -> bool,
 ) -> Vec<Problem> {
-    let can_replace = |term: &Term| {
-        matches!(term.word.cost(), Some(Cost::Immutable | Cost::IncreaseOnly | Cost::DecreaseOnly))
-    };
-    // Index the rules by the spelling variants of their steps, so that a path is tested only against similar ones.
-    let mut by_variant: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-    let mut max_depth = 0;
-    for (index, rule) in unused.iter().enumerate().filter(|(_, rule)| rule.words.iter().any(can_replace)) {
-        // Search twice as deep as the pattern is long, because the rule may lack a `[*]` after each key.
-        max_depth = max_depth.max(2 * rule.pattern.0.len());
-        for variant in rule.pattern.0.iter().flat_map(variants) {
-            by_variant.entry(variant).or_default().push(index);
-        }
-    }
-    if by_variant.is_empty() {
+    let mut suspects = index.select(unused);
+    let Some(longest) = suspects.iter().flatten().map(|rule| rule.pattern.0.len()).max() else {
         return Vec::new();
-    }
+    };
+    // Search twice as deep as the pattern is long, because the rule may lack a `[*]` after each key.
+    let max_depth = 2 * longest;
 
     let without_typo = |rule: &Rule, path: &Path, depth: usize| {
         if may_match_elsewhere(rule) { None } else { corrected(&rule.pattern, path, depth) }
     };
     let mut problems = Vec::new();
-    let mut is_reported = vec![false; unused.len()];
     for (_, context) in sites.contexts(is_searched) {
         let paths = changed_paths(&context, max_depth);
         let mut check = |path: &Path, depth: usize, spelling: &Step, correct: Correction| {
-            for &index in variants(spelling).iter().filter_map(|variant| by_variant.get(variant)).flatten() {
-                if !is_reported[index]
-                    && let Some(meant) = correct(&unused[index], path, depth)
+            for position in index.similar_to(spelling) {
+                if let Some(rule) = suspects[position]
+                    && let Some(meant) = correct(rule, path, depth)
                     && !names_cost(sites.differences.rules(), path, depth)
                 {
-                    is_reported[index] = true;
-                    problems.push(misspelling(&unused[index], &meant));
+                    suspects[position] = None;
+                    problems.push(misspelling(rule, &meant));
                 }
             }
         };
@@ -178,24 +165,6 @@ fn as_one_key(steps: &[Step], key: &Step) -> Option<Step> {
     glob.covers(key).then_some(glob)
 }
 
-/// Returns a key without case and separators, and each way to drop one character from that. Two keys share a variant if they differ by
-/// an insertion, a substitution or a transposition (the symmetric delete algorithm).
-fn variants(step: &Step) -> Vec<String> {
-    let Step::Key(key) = step else { return Vec::new() };
-    let folded = key.to_ascii_lowercase().replace(['_', '-'], "");
-    let mut all = vec![folded.clone()];
-    if KEY_LENGTHS.contains(&folded.len()) {
-        all.extend(folded.char_indices().map(|(at, _)| {
-            let mut shorter = folded.clone();
-            shorter.remove(at);
-            shorter
-        }));
-    } else if let [a, b, c] = folded.chars().collect::<Vec<_>>()[..] {
-        all.extend([[b, a, c], [a, c, b]].map(String::from_iter));
-    }
-    all
-}
-
 /// Whether `pattern` would match `path` but for a typo in one key. Numbered keys, such as `ipv4` and `ipv6`, are not typos.
 fn has_typo_at(pattern: &Path, path: &Path, depth: usize) -> bool {
     let (Some(written @ Step::Key(a)), changed @ Step::Key(b)) = (pattern.0.get(depth), &path.0[depth])
@@ -203,8 +172,7 @@ fn has_typo_at(pattern: &Path, path: &Path, depth: usize) -> bool {
         return false;
     };
     let unnumbered = |key: &str| key.replace(|character: char| character.is_ascii_digit(), "");
-    let of_changed = variants(changed);
     unnumbered(a) != unnumbered(b)
-        && variants(written).iter().any(|variant| of_changed.contains(variant))
+        && are_similar(written, changed)
         && pattern.0.iter().zip(&path.0).enumerate().all(|(at, (own, step))| at == depth || own.covers(step))
 }

@@ -2,10 +2,12 @@
 
 mod misspellings;
 mod references;
+mod spelling_index;
 mod usage;
 
 pub(crate) use misspellings::misspelled_rules;
 pub(crate) use references::missing_reference_key;
+pub(crate) use spelling_index::SpellingIndex;
 pub use usage::RuleUsage;
 
 use crate::decide::{DecidedSites, SiteDecision};
@@ -20,7 +22,8 @@ pub fn rule_mistakes(
     unused: &[Rc<Rule>],
     may_match_elsewhere: &dyn Fn(&Rule) -> bool,
 ) -> Vec<Problem> {
-    let mut problems = misspelled_rules(sites, SiteDecision::has_effect, unused, may_match_elsewhere);
+    let index = SpellingIndex::new(unused);
+    let mut problems = misspelled_rules(sites, SiteDecision::has_effect, &index, unused, may_match_elsewhere);
     problems.extend(references::missing_reference_keys(&sites.differences));
     problems
 }

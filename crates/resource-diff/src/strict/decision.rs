@@ -1,7 +1,7 @@
 //! Decides the action for one resource.
 
 use super::error::{DiffError, DiffInput};
-use super::refusals::check_decision;
+use super::refusals::{check_drift, rule_mistake};
 use super::result::{Diff, DiffAction};
 use super::rule_set::RuleSet;
 use super::type_mismatches::type_mismatches;
@@ -41,8 +41,12 @@ pub fn diff(
     rules: &RuleSet,
     options: DiffOptions,
 ) -> Result<Diff, DiffError> {
-    let sites = decide([old.into(), new.into()], rules, options)?;
-    check_decision(&sites, rules)?;
+    let compiled = rules.of_type(options.resource_type)?;
+    let sites = decide([old.into(), new.into()], Rc::clone(&compiled.rules), options.old_is)?;
+    if let Some(mistake) = rule_mistake(&sites, &compiled) {
+        return Err(rules.error(&mistake));
+    }
+    check_drift(&sites)?;
 
     let Outcome { action, at_least, replaces, .. } = sites.combined_outcome().outcome();
     Ok(Diff {
@@ -60,7 +64,8 @@ pub fn diff(
 /// Classifies the only difference of two made-up documents, which tells an encoder whether it may drop the
 /// value at that path. `None` if a nested rule could make a part of an ignored value count again.
 pub fn classify_sample(texts: [Vec<u8>; 2], rules: &RuleSet, options: DiffOptions) -> Option<Classification> {
-    let sites = decide(texts, rules, options).ok()?;
+    let compiled = rules.of_type(options.resource_type).ok()?;
+    let sites = decide(texts, Rc::clone(&compiled.rules), options.old_is).ok()?;
     let (decision, site) = sites.site_decisions().last()?;
 
     let overrides_ignore = |word| match word {
@@ -75,16 +80,14 @@ pub fn classify_sample(texts: [Vec<u8>; 2], rules: &RuleSet, options: DiffOption
     Some(decision.classification)
 }
 
-fn decide(texts: [Vec<u8>; 2], rules: &RuleSet, options: DiffOptions) -> Result<DecidedSites, DiffError> {
-    let rules = rules.of_type(options.resource_type)?;
+fn decide(texts: [Vec<u8>; 2], rules: Rc<Rules>, old_is: OldIs) -> Result<DecidedSites, DiffError> {
     let [old, new] = pulumi_value::read_both_live(texts, Limits::default());
     let old = properties(old, DiffInput::Old)?;
     let new = properties(new, DiffInput::New)?;
 
     let (found, paths) = find(DocumentRefs { old: &old, new: &new }, Dialect::Json, ListMode::Positions);
     let pairs = DocumentPairs::new(old, new, Dialect::Json);
-    let mut sites =
-        DecidedSites::new(Differences::new(pairs, paths, rules, Rc::default()), options.old_is, None);
+    let mut sites = DecidedSites::new(Differences::new(pairs, paths, rules, Rc::default()), old_is, None);
     sites.decide(&found.sites);
     ignore_engine_keys(&mut sites);
     Ok(sites)

@@ -1,7 +1,7 @@
 //! Refuses a decision that probably rests on a mistake in valid rules.
 
 use super::error::{DiffError, DiffInput};
-use super::rule_set::RuleSet;
+use super::rule_set::CompiledRules;
 use crate::decide::{DecidedSites, SiteContext, SiteDecision};
 use crate::kinds::{Action, OldIs};
 use crate::mistakes::{RuleUsage, missing_reference_key, misspelled_rules};
@@ -9,13 +9,15 @@ use crate::rules::{Cost, ResolvedRules, Scope};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::diff::{PairId, Side};
 
-pub fn check_decision(sites: &DecidedSites, rules: &RuleSet) -> Result<(), DiffError> {
-    let mistake =
-        hidden_replacement(sites).or_else(|| unreadable_reference(sites)).or_else(|| unordered_values(sites));
-    if let Some(problem) = mistake {
-        return Err(rules.error(&problem));
-    }
+/// Finds a rule that hides a replacement, or that forces one because it does not fit its values.
+pub fn rule_mistake(sites: &DecidedSites, rules: &CompiledRules) -> Option<Problem> {
+    hidden_replacement(sites, rules)
+        .or_else(|| unreadable_reference(sites))
+        .or_else(|| unordered_values(sites))
+}
 
+/// Refuses a replacement that is right for an edit but wrong for drift, if it could be either.
+pub fn check_drift(sites: &DecidedSites) -> Result<(), DiffError> {
     match sites.contexts(SiteDecision::forces_replace).find(|(_, context)| may_be_drift(context)) {
         Some((_, context)) => Err(drift_or_edit(&context)),
         None => Ok(()),
@@ -23,14 +25,17 @@ pub fn check_decision(sites: &DecidedSites, rules: &RuleSet) -> Result<(), DiffE
 }
 
 /// Finds a misspelled rule for a key that is updated in place. A key that forces replacement anyway hides none.
-fn hidden_replacement(sites: &DecidedSites) -> Option<Problem> {
+fn hidden_replacement(sites: &DecidedSites, rules: &CompiledRules) -> Option<Problem> {
     let is_update = |decision: SiteDecision| decision.has_effect() && !decision.forces_replace();
     if !sites.decisions.iter().copied().any(is_update) {
         return None;
     }
 
     let usage = RuleUsage::new(&sites.differences, &sites.differences.pairs.pair(PairId::MAIN).new);
-    misspelled_rules(sites, is_update, &usage.unused, &|_| false).into_iter().next()
+    if usage.unused.is_empty() {
+        return None;
+    }
+    misspelled_rules(sites, is_update, rules.spelling_index(), &usage.unused, &|_| false).into_iter().next()
 }
 
 /// Finds a replacement that is forced in an object whose ID `ref` could not read.

@@ -1,6 +1,7 @@
 //! Validates a rule set, and selects the rules for a resource type.
 
 use super::error::{DiffError, DiffInput};
+use crate::mistakes::SpellingIndex;
 use crate::name_list::listed;
 use crate::rules::{ANY_TYPE, RuleTable, Rules, check_set, compile, names};
 use indexmap::IndexMap;
@@ -8,7 +9,7 @@ use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, Limits, Member, NodeId, NodeKind};
 use json_diff::kinds::Severity;
 use json_diff::pulumi_value;
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
 /// Valid rules for any number of resource types. Parse them once, and pass them to each call.
@@ -17,7 +18,21 @@ pub struct RuleSet {
     document: Document,
     table: RuleTable,
     /// The rules of each entry that a call has used.
-    compiled: RefCell<IndexMap<String, Rc<Rules>>>,
+    compiled: RefCell<IndexMap<String, Rc<CompiledRules>>>,
+}
+
+/// The rules for one resource type, with those for `*`.
+#[derive(Debug)]
+pub struct CompiledRules {
+    pub rules: Rc<Rules>,
+    spelling_index: OnceCell<SpellingIndex>,
+}
+
+impl CompiledRules {
+    /// Building the index costs more than a comparison, so it is kept.
+    pub fn spelling_index(&self) -> &SpellingIndex {
+        self.spelling_index.get_or_init(|| SpellingIndex::new(self.rules.rules()))
+    }
 }
 
 impl RuleSet {
@@ -39,7 +54,7 @@ impl RuleSet {
         }
     }
 
-    pub(super) fn of_type(&self, resource_type: Option<&str>) -> Result<Rc<Rules>, DiffError> {
+    pub(super) fn of_type(&self, resource_type: Option<&str>) -> Result<Rc<CompiledRules>, DiffError> {
         let entry = self.entry_for(resource_type)?;
         let mut compiled = self.compiled.borrow_mut();
         if let Some(rules) = compiled.get(entry) {
@@ -47,7 +62,7 @@ impl RuleSet {
         }
 
         let (rules, _) = compile(&self.table, Some(entry));
-        let rules = Rc::new(rules);
+        let rules = Rc::new(CompiledRules { rules: Rc::new(rules), spelling_index: OnceCell::new() });
         compiled.insert(entry.to_owned(), Rc::clone(&rules));
         Ok(rules)
     }

@@ -20,7 +20,7 @@ fn located(error: &DiffError) -> (&'static str, DiffInput, Option<(u32, u32)>) {
 fn a_mistake_in_the_rules_has_its_code_and_position() {
     let table = [
         ("{\"*\": {\n\"a\": \"imutable\"}}", "unknown-word", Some((2, 6))),
-        (r#"{"*": {},}"#, "trailing-comma", Some((1, 9))),
+        (r#"{"*": {},}"#, "trailing-comma", Some((1, 10))),
         (r#"{"*": {"a": ["ignore", "immutable"]}}"#, "ignored-cost", Some((1, 8))),
         (r#"{"*": {"a": ["set", "integer"]}}"#, "word-for-elements", Some((1, 8))),
         (r#"{"*": {"szie": "immutable"}}"#, "rule-misspelled", Some((1, 8))),

@@ -1,0 +1,86 @@
+//! Looks up the rules that have a key similar to a given one, by the symmetric delete algorithm.
+//!
+//! The *variants* of a key are the key without case and separators, and each way to drop one character from
+//! that. Two keys share one if they differ by an insertion, a substitution or a transposition: `regoin` and
+//! `region` share `regin`.
+
+use crate::rules::{Cost, Rule};
+use json_diff::path::Step;
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
+/// Shorter keys, such as `min` and `max`, resemble each other by chance, so only their transpositions count.
+const KEY_LENGTHS: RangeInclusive<usize> = 4..=64;
+
+/// The rules that can force replacement, by the variants of their keys.
+#[derive(Debug)]
+pub struct SpellingIndex {
+    rules: Vec<Rc<Rule>>,
+    by_variant: BTreeMap<String, Vec<usize>>,
+}
+
+impl SpellingIndex {
+    pub fn new(rules: &[Rc<Rule>]) -> SpellingIndex {
+        let rules: Vec<Rc<Rule>> = rules.iter().filter(|rule| can_replace(rule)).cloned().collect();
+        let mut by_variant: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+        for (position, rule) in rules.iter().enumerate() {
+            for step in &rule.pattern.0 {
+                each_variant(step, &mut |variant| {
+                    by_variant.entry(variant.to_owned()).or_default().push(position)
+                });
+            }
+        }
+        SpellingIndex { rules, by_variant }
+    }
+
+    /// The rule at each position, if it is among `wanted`. Those must be in the order given to [`Self::new`].
+    pub fn select<'r>(&self, wanted: &'r [Rc<Rule>]) -> Vec<Option<&'r Rc<Rule>>> {
+        let mut wanted = wanted.iter().filter(|rule| can_replace(rule)).peekable();
+        self.rules.iter().map(|rule| wanted.next_if(|next| Rc::ptr_eq(next, rule))).collect()
+    }
+
+    /// The positions of the rules that have a key similar to this one. A position can repeat.
+    pub fn similar_to(&self, step: &Step) -> Vec<usize> {
+        let mut positions = Vec::new();
+        each_variant(step, &mut |variant| {
+            if let Some(found) = self.by_variant.get(variant) {
+                positions.extend_from_slice(found);
+            }
+        });
+        positions
+    }
+}
+
+/// Whether two keys share a variant.
+pub fn are_similar(one: &Step, other: &Step) -> bool {
+    let mut is_shared = false;
+    each_variant(one, &mut |variant| each_variant(other, &mut |each| is_shared |= each == variant));
+    is_shared
+}
+
+fn can_replace(rule: &Rule) -> bool {
+    rule.words.iter().any(|term| term.word.cost() > Some(Cost::ChangesId))
+}
+
+/// This runs for each changed key, so the variants share one buffer.
+fn each_variant(step: &Step, visit: &mut dyn FnMut(&str)) {
+    let Step::Key(key) = step else { return };
+    let mut folded = key.to_ascii_lowercase();
+    folded.retain(|character| !matches!(character, '_' | '-'));
+    visit(&folded);
+
+    if KEY_LENGTHS.contains(&folded.len()) {
+        let mut shorter = String::with_capacity(folded.len());
+        for (at, dropped) in folded.char_indices() {
+            shorter.clear();
+            shorter.push_str(&folded[..at]);
+            shorter.push_str(&folded[at + dropped.len_utf8()..]);
+            visit(&shorter);
+        }
+    } else if let [a, b, c] = folded.chars().collect::<Vec<_>>()[..] {
+        for transposed in [[b, a, c], [a, c, b]] {
+            visit(&String::from_iter(transposed));
+        }
+    }
+}
