@@ -39,6 +39,7 @@ const SEEDS = {
     cases("cases").map((each) =>
       [textOf(each, "old"), textOf(each, "new"), JSON.stringify(patterns(each))].join("\0"),
     ),
+  diff: () => SEEDS.compare(),
   shapes: () => [
     '{"type":"a_b","values":{"name":"a","diskSize":1,"rules":[{"toPort":2}]}}\0name: b # c\ndisk_size: "2"\nrule:\n- to_port: 1\n',
     'type: a_b\ninstances:\n- attributes: {name: a, tags: {b: "1"}}\0{"type":"a_b","inputs":{"name":"c","tags":{"b":1}}}',

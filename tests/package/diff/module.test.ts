@@ -1,0 +1,45 @@
+// The rules that `diff` keeps in its module.
+
+import { expect, test } from "vitest";
+import { diff } from "whyreplace/diff";
+import { runtime } from "#package/diff/module.js";
+
+const actionFor = (key: string) =>
+  diff({ [key]: 1 }, { [key]: 2 }, { rules: { "*": { [key]: "immutable" } }, oldIs: "inputs" }).action;
+
+test("a repeated call reads only the entries for its type", () => {
+  const read = new Set<string | symbol>();
+  const rules = new Proxy(
+    { "*": {}, topic: {}, queue: {} },
+    {
+      get(target, name) {
+        read.add(name);
+        return Reflect.get(target, name);
+      },
+    },
+  );
+  diff({}, {}, { rules, type: "topic", oldIs: "inputs" });
+  expect(read).toContain("queue");
+
+  read.clear();
+  diff({}, {}, { rules, type: "topic", oldIs: "inputs" });
+  expect(read).toEqual(new Set(["*", "topic"]));
+});
+
+test("memory stops growing if every call has new rules", () => {
+  const memoryAfter = (prefix: string) => {
+    for (let index = 0; index < 10_000; index++) actionFor(`${prefix}${index}`);
+    return runtime.call((module) => module.linearMemory().buffer.byteLength);
+  };
+  const warm = memoryAfter("a");
+  expect(memoryAfter("b")).toBeLessThan(1.1 * warm);
+});
+
+test("the same rules work after a trap", () => {
+  expect(actionFor("name")).toBe("replace");
+  const trap = () => {
+    throw new WebAssembly.RuntimeError("memory access out of bounds");
+  };
+  expect(() => runtime.call(trap)).toThrow(WebAssembly.RuntimeError);
+  expect(actionFor("name")).toBe("replace");
+});
