@@ -73,7 +73,8 @@ export const SUBJECTS: Record<string, Record<string, string>> = {
   "javascript.html": {
     "use-it-from-javascript": "library, SDK, programmatically",
     "show-your-tools-plan": "custom deployment tool, review()",
-    "deciding-an-action": "compare(), diff engine",
+    "deciding-an-action": "diff(), whyreplace/diff, diff engine, planner",
+    "explaining-a-change": "compare()",
   },
   "providers.html": {
     "write-a-pulumi-provider": "dynamic provider",
