@@ -1,15 +1,22 @@
 // The same diff engine with whyreplace: rules describe the cloud API and replace the comparison code.
 
-import { compare } from "whyreplace";
+import { diff } from "whyreplace/diff";
 import { replacer, rules } from "./rules.mjs";
 import { printPlan } from "./world.mjs";
 
-function diff(resource, actual) {
-  // The engine needs the values of sensitive properties too. It is printPlan's job to hide them.
-  const options = { type: resource?.type, rules, replacer, oldIs: "state", reveal: ["*"] };
-  // Null stands for a resource that does not exist; undefined would throw.
-  const { verdict, changedProperties } = compare(actual ?? null, resource ?? null, options);
-  return { action: verdict.action, changes: changedProperties };
+function decide(resource, actual) {
+  if (!actual) return { action: "create", changes: [] };
+  if (!resource) return { action: "delete", changes: [] };
+
+  const options = { type: resource.type, rules, replacer, oldIs: "state" };
+  const { action, changedKeys, replaces } = diff(actual, resource, options);
+  const changes = changedKeys.map((property) => ({
+    property,
+    oldValue: actual[property],
+    newValue: resource[property],
+    action: replaces.includes(property) ? "replace" : "update",
+  }));
+  return { action, changes };
 }
 
-printPlan(diff);
+printPlan(decide);

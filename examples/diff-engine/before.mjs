@@ -31,7 +31,7 @@ function changesOf(resource, actual) {
   return changes;
 }
 
-function diff(resource, actual) {
+function decide(resource, actual) {
   if (!actual) return { action: "create", changes: [] };
   if (!resource) return { action: "delete", changes: [] };
   const changes = changesOf(resource, actual);
@@ -39,4 +39,4 @@ function diff(resource, actual) {
   return { action: changes.some(({ action }) => action === "replace") ? "replace" : "update", changes };
 }
 
-printPlan(diff);
+printPlan(decide);

@@ -1,7 +1,7 @@
 // @ts-check
 // Plans a deployment as a list that whyreplace can review.
 
-import { compare, unknown } from "whyreplace";
+import { diff, unknown } from "whyreplace/diff";
 import { replacer, rules } from "./rules.mjs";
 
 /** @typedef {import("whyreplace").PlanEntry} PlanEntry */
@@ -45,12 +45,12 @@ function planResource(resource, old, planned) {
   const resolved = Object.entries(properties).map(([name, value]) => [name, resolve(value, planned)]);
   const now = Object.fromEntries(resolved);
 
-  const { verdict } = compare(old ?? null, now, { type, rules, replacer, oldIs: "state" });
+  const decision = old && diff(old, now, { type, rules, replacer, oldIs: "state" });
   return {
     address: id,
     type,
-    action: verdict.action,
-    replaces: verdict.replaces,
+    action: decision?.action ?? "create",
+    replaces: decision?.replaces ?? [],
     stateful: STATEFUL_TYPES.includes(type),
     retain: RETAINED_TYPES.includes(type),
     dependsOn: dependenciesOf(resource).map((dependency) => dependency.id),

@@ -1,12 +1,9 @@
 // @ts-check
 // Describes how the cloud API treats each property.
 
-import { defineRules, init, secret } from "whyreplace";
 import { Redacted } from "./world.mjs";
 
-await init();
-
-export const rules = defineRules({
+export const rules = {
   "*": { type: "ignore", id: "ignore" },
   Vpc: { cidr: "immutable", distributeAcrossAzs: "integer" },
   Vm: {
@@ -22,10 +19,10 @@ export const rules = defineRules({
     "backup.days": "integer",
   },
   Role: { name: "immutable" },
-});
+};
 
 /**
- * Without this, every password would equal every other, and the comparison would warn about it.
+ * Unwraps each password. Without this, `diff` throws, because the wrapper's JSON hides every change.
  * @type {(key: string, value: unknown) => unknown}
  */
-export const replacer = (_key, value) => (value instanceof Redacted ? secret(value.reveal()) : value);
+export const replacer = (_key, value) => (value instanceof Redacted ? value.reveal() : value);

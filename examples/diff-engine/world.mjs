@@ -64,11 +64,11 @@ function shown(property, value) {
   return property === "password" ? "(sensitive)" : JSON.stringify(value);
 }
 
-/** Prints the result of `diff` for every configured or deployed resource. */
-export function printPlan(diff) {
+/** Prints the result of `decide` for every configured or deployed resource. */
+export function printPlan(decide) {
   const wanted = new Map(DESIRED.map((resource) => [resource.id, resource]));
   for (const id of new Set([...wanted.keys(), ...Object.keys(ACTUAL)])) {
-    const { action, changes } = diff(wanted.get(id), ACTUAL[id]);
+    const { action, changes } = decide(wanted.get(id), ACTUAL[id]);
     console.log(`${id}: ${action}`);
     for (const { property, oldValue, newValue, action } of changes)
       console.log(`  ${property}: ${shown(property, oldValue)} → ${shown(property, newValue)} (${action})`);

@@ -1,43 +1,44 @@
 // The same provider with whyreplace, which implements `diff`, builds the PATCH body and checks the outputs.
 
-import { defineRules } from "whyreplace";
 import { callApi, common } from "./topics.mjs";
 
-// Throws on a misspelled rule, before any resource is compared.
-const rules = defineRules({
+const rules = {
   "*": {
     name: "immutable",
     cleanup_policy: ["case-insensitive", "immutable"],
     partitions: ["integer", "increase-only"],
     retention_ms: "integer",
     created_at: ["computed", "stable"],
-    __provider: "ignore",
   },
-});
+};
 
-async function compareTopic(olds, news, updateOutputs) {
+async function diffTopic(olds, news) {
   // Pulumi serializes dynamic providers, so import the package inside the function.
-  const { compare, init } = await import("whyreplace");
-  await init();
-  // Topic names must be unique.
-  const deleteBeforeReplace = olds.name === news.name;
-  return compare(olds, news, { rules, oldIs: "state", deleteBeforeReplace, updateOutputs });
+  const { diff } = await import("whyreplace/diff");
+  return diff(olds, news, { rules, oldIs: "state" });
+}
+
+/** Warns if the outputs of an update would cause another change in the next preview. */
+async function checkOutputs(olds, { __provider, ...inputs }, updateOutputs) {
+  const { compare } = await import("whyreplace");
+  const { diagnostics } = compare(olds, inputs, { rules, oldIs: "state", updateOutputs });
+  for (const { document, message } of diagnostics) if (document === "update-outputs") console.warn(message);
 }
 
 export const provider = {
   ...common,
   async diff(_id, olds, news) {
-    return (await compareTopic(olds, news)).verdict;
+    // Topic names must be unique, so a replacement that keeps the name deletes first.
+    return { ...(await diffTopic(olds, news)), deleteBeforeReplace: olds.name === news.name };
   },
   async update(id, olds, news) {
     // Compare with the live topic so that a repeated update is idempotent.
-    const { updateBody } = await compareTopic(await callApi("GET", `/${id}`), news);
-    const properties = updateBody?.set ?? [];
-    const body = Object.fromEntries(properties.map((property) => [property, news[property]]));
-    if (properties.length > 0) await callApi("PATCH", `/${id}`, body);
+    const { changes, changedKeys } = await diffTopic(await callApi("GET", `/${id}`), news);
+    const body = Object.fromEntries(changedKeys.map((key) => [key, news[key]]));
+    if (changes) await callApi("PATCH", `/${id}`, body);
+
     const outs = await callApi("GET", `/${id}`);
-    const { diagnostics } = await compareTopic(olds, news, outs);
-    for (const { document, message } of diagnostics) if (document === "update-outputs") console.warn(message);
+    await checkOutputs(olds, news, outs);
     return { outs };
   },
 };

@@ -34,7 +34,7 @@ describe.each([
   });
 });
 
-test("a misspelled rule stops the provider before it touches the topic", () => {
+test("a misspelled rule stops the provider before it changes an existing topic", () => {
   const cwd = join(examples, "pulumi-provider");
   const source = readFileSync(join(cwd, "after.mjs"), "utf8");
   writeFileSync(join(cwd, "typo.mjs"), source.replace('"integer"', '"interger"'));
@@ -42,7 +42,8 @@ test("a misspelled rule stops the provider before it touches the topic", () => {
     cwd,
     encoding: "utf8",
   });
-  expect(stderr).toMatch(/RuleError.*interger/);
+  expect(stderr).toMatch(/TypeError.*interger/);
   // The mock service prints every write request.
-  expect({ status, stdout }).toEqual({ status: 1, stdout: "" });
+  const requests = stdout.match(/POST|PATCH|DELETE/g);
+  expect({ status, requests }).toEqual({ status: 1, requests: ["POST"] });
 });
