@@ -25,6 +25,19 @@ export function checkOptions(options: DiffOptions): void {
   }
 }
 
+/** JSON omits an undefined rule, so a mistyped constant would silently turn a replacement into an update. */
+export function checkDefined(rules: object): void {
+  for (const [type, paths] of Object.entries(rules)) {
+    if (paths === undefined) throw undefinedRule(type);
+    for (const path in paths) if (paths[path] === undefined) throw undefinedRule(type, path);
+  }
+}
+
+function undefinedRule(...keys: string[]): TypeError {
+  const location = keys.map((key) => `[${JSON.stringify(key)}]`).join("");
+  return new TypeError(`rules${location} is undefined; give it a value, or omit it`);
+}
+
 export function checkDocument(document: unknown, name: string): void {
   const kind = otherKind(document);
   if (kind === undefined) return;

@@ -3,6 +3,7 @@
 import { isPlainObject, jsonText } from "../bridge/encode.js";
 import { encodedRules, type RuleObject } from "../bridge/type-rules.js";
 import type { RulesHandle } from "../wasm/diff.js";
+import { checkDefined } from "./arguments.js";
 import { runtime } from "./module.js";
 
 /** Beyond either limit, the cache starts over. That bounds the memory if every call has other rules. */
@@ -21,17 +22,18 @@ const checked = new WeakSet<object>();
  * @throws TypeError if a rule is invalid.
  */
 export function rulesFor(rules: RuleObject, type: string | undefined): RulesHandle {
-  return parsed(encodedRules(rules, type, mayNarrow) as string);
-}
-
-/** For a type without an entry, the module gets the whole set, and refuses if it names other types. */
-function mayNarrow(rules: RuleObject, type: string): boolean {
   if (!checked.has(rules)) {
+    checkDefined(rules);
     parsed(jsonText(rules, "rules"));
     checked.add(rules);
   }
-  return Object.hasOwn(rules, type) && isPlainObject(rules[type]);
+
+  // For a type without an entry, the module gets the whole set, and refuses if that names other types.
+  return parsed(encodedRules(rules, type, hasEntry) as string);
 }
+
+const hasEntry = (rules: RuleObject, type: string): boolean =>
+  Object.hasOwn(rules, type) && isPlainObject(rules[type]);
 
 function parsed(text: string): RulesHandle {
   // A trap discards the module's memory, and with it everything that the handles point to.

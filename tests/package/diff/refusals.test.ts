@@ -1,6 +1,7 @@
 // The mistakes for which `diff` throws, and their near misses.
 
 import { expect, test } from "vitest";
+import { secret } from "whyreplace";
 import { diff } from "whyreplace/diff";
 
 /** No message may quote it. */
@@ -24,6 +25,8 @@ class Redacted {
 const nested = (depth: number) => Array.from({ length: depth }).reduce((inner) => ({ inner }), VALUE);
 const keyed = (size: string) => ({ disks: [{ name: VALUE, size }] });
 
+const login = (user: string, password: string) => ({ login: secret({ user, password }) });
+
 const MISTAKES = {
   "null as a document": call(null, SAME),
   "undefined as a document": call(SAME, undefined),
@@ -43,6 +46,8 @@ const MISTAKES = {
     type: "a",
     rules: { a: {}, b: { key: "imutable" } },
   }),
+  "an undefined rule": call(SAME, SAME, { key: undefined }),
+  "an undefined entry": withOptions({ type: "topic", rules: { topic: undefined } }),
   "an invalid path": call(SAME, SAME, { "key[": "immutable" }),
   "two costs": call(SAME, SAME, { key: ["mutable", "immutable"] }),
   "a cost that ignore cancels": call(SAME, SAME, { "*": "ignore", key: "immutable" }),
@@ -50,7 +55,7 @@ const MISTAKES = {
   "no type": withOptions({ rules: { topic: {} } }),
   "a type without an entry": withOptions({ type: "constructor", rules: { "*": {}, topic: {} } }),
   "hidden state": call(SAME, { key: new Redacted() }),
-  "an invalid Date": call(SAME, { key: new Date(VALUE.repeat(3)) }),
+  "an invalid Date": call(SAME, { key: new Date(Number.NaN) }),
   "a value that JSON lacks": call(SAME, { key: [Number.NaN] }),
   "too much nesting": call(SAME, nested(10_001)),
   "a misspelled path": call({ region: VALUE }, { region: "b" }, { regoin: "immutable" }),
@@ -61,6 +66,23 @@ const MISTAKES = {
   "values without an order": call(keyed("1Gi"), keyed("2Gi"), {
     disks: "keyed(name)",
     "disks[*].size": "increase-only",
+  }),
+  "a default without an order": call(
+    { size: "1Gi" },
+    { size: "2Gi" },
+    { size: ['default("1Gi")', "increase-only"] },
+  ),
+  "a set beside an ignored element": call(
+    { a: [1, new Set([1])] },
+    { a: [1, new Set([2])] },
+    { "a[0]": "ignore" },
+  ),
+  "an unchanged immutable key in a secret": call(login("a", VALUE), login("a", "b"), {
+    "login.user": "immutable",
+  }),
+  "a key that counts in an ignored secret": call(login("a", VALUE), login("b", VALUE), {
+    login: "ignore",
+    "login.user": "optional",
   }),
   "a reference without its key": call(
     { net: { vpc: VALUE } },
@@ -111,6 +133,16 @@ test.each([
     "a similar key beside the rule's own",
     call({ zone: 1, zones: 1 }, { zone: 1, zones: 2 }, { zone: "immutable", name: "immutable" }),
     "update",
+  ],
+  [
+    "a changed immutable key in a secret",
+    call(login("a", VALUE), login("b", VALUE), { "login.user": "immutable" }),
+    "replace",
+  ],
+  [
+    "an ignored key in a secret",
+    call(login("a", VALUE), login("a", "b"), { "login.password": "ignore" }),
+    "no-op",
   ],
   ["a removed number", call({ size: 1 }, {}, { size: "increase-only" }), "replace"],
   [

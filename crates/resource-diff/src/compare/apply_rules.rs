@@ -62,6 +62,26 @@ impl Differences {
         }
     }
 
+    /// The differences inside a site that is one difference only because a side is secret. Their paths are
+    /// sensitive.
+    pub(crate) fn inside_secret(&self, site: DiffSite) -> Option<Differences> {
+        let (old, is_old_secret) = self.normal_value(site, Side::Old)?;
+        let (new, is_new_secret) = self.normal_value(site, Side::New)?;
+        if site.kind != ChangeKind::Update || !(is_old_secret || is_new_secret) {
+            return None;
+        }
+
+        let terms = self.rule_state(site.path).resolved.equalities();
+        let Ok(NormalPair::Values(old, new)) = normalize::apply(terms, old, new) else { return None };
+        if self.compare_whole(site, &old, &new).is_some() {
+            return None;
+        }
+
+        let mut nested = self.trial(site);
+        nested.compare_values(DiffSite { path: PathId::ROOT, kind: site.kind }, old, new, terms);
+        Some(nested)
+    }
+
     /// Returns a site's two normalized values as JSON; `None` for a side that is missing or not visible.
     pub fn canonical(&self, site: DiffSite, terms: &[Term]) -> [Option<String>; 2] {
         [Side::Old, Side::New].map(|side| {

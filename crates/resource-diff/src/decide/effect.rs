@@ -6,7 +6,7 @@
 use super::normalized_cost::{Amount, equals_missing, goes_allowed_way};
 use crate::compare::{Differences, is_unset, reach};
 use crate::kinds::{Action, Classification, OldIs, Outcome};
-use crate::rules::{Cost, ResolvedRules, Scope, Term};
+use crate::rules::{Cost, EqualityWord, ResolvedRules, Scope, Term, has_equality};
 use crate::syntax::cursor::Cursor;
 use json_diff::diff::{DiffSite, DocumentRefs};
 use json_diff::json::{Document, NodeId, NodeKind};
@@ -185,10 +185,13 @@ impl<'a> SiteContext<'a> {
             && !goes_allowed_way(cost, &self.amounts())
     }
 
-    /// Whether both sides have a value, which no normalizer makes equal to a missing one.
+    /// Whether each side has a value, its own or a default.
     pub(crate) fn is_set_on_both_sides(&self) -> bool {
+        if has_equality(self.resolved().equalities(), EqualityWord::Default) {
+            return true;
+        }
         let is_unset = |amount: &Amount| matches!(amount, Amount::Unset);
-        self.site.kind == ChangeKind::Update && !self.amounts().iter().any(is_unset)
+        !self.amounts().iter().any(is_unset)
     }
 
     /// Whether the two sides are the same without any rule.

@@ -4,7 +4,7 @@
 //! that. Two keys share one if they differ by an insertion, a substitution or a transposition: `regoin` and
 //! `region` share `regin`.
 
-use crate::rules::{Cost, Rule};
+use crate::rules::Rule;
 use json_diff::path::Step;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -27,7 +27,7 @@ impl SpellingIndex {
         for (position, rule) in rules.iter().enumerate() {
             for step in &rule.pattern.0 {
                 each_variant(step, &mut |variant| {
-                    by_variant.entry(variant.to_owned()).or_default().push(position)
+                    by_variant.entry(variant.to_owned()).or_default().push(position);
                 });
             }
         }
@@ -60,7 +60,7 @@ pub fn are_similar(one: &Step, other: &Step) -> bool {
 }
 
 fn can_replace(rule: &Rule) -> bool {
-    rule.words.iter().any(|term| term.word.cost() > Some(Cost::ChangesId))
+    rule.words.iter().any(|term| term.word.can_replace())
 }
 
 /// This runs for each changed key, so the variants share one buffer.

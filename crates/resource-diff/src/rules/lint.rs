@@ -147,11 +147,9 @@ fn is_ignored_in_vain(rules: &Rules, rule: &Rule) -> Option<(Code, String)> {
 }
 
 fn is_unique_in_vain(rules: &Rules, rule: &Rule) -> Option<(Code, String)> {
-    let replaces =
-        |word| matches!(word, Word::Cost(Cost::Immutable | Cost::IncreaseOnly | Cost::DecreaseOnly));
     let may_replace = || {
         let state = rules.at(&rule.pattern);
-        replaces(Word::Cost(state.resolved.cost())) || rules.have_below(state.level(), replaces)
+        Word::Cost(state.resolved.cost()).can_replace() || rules.have_below(state.level(), Word::can_replace)
     };
     let message = || {
         format!(

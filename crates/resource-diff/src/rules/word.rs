@@ -204,6 +204,11 @@ pub enum EqualityWord {
 }
 
 impl Word {
+    /// Whether it is a cost under which some change forces replacement.
+    pub(crate) fn can_replace(self) -> bool {
+        matches!(self, Word::Cost(Cost::Immutable | Cost::IncreaseOnly | Cost::DecreaseOnly))
+    }
+
     /// The family. Precedence is resolved separately for each family.
     pub fn family(self) -> Family {
         match self {

@@ -1,7 +1,7 @@
 //! Decides the action for one resource.
 
 use super::error::{DiffError, DiffInput};
-use super::refusals::{check_drift, rule_mistake};
+use super::refusals::{check_drift, check_secrets, rule_mistake};
 use super::result::{Diff, DiffAction};
 use super::rule_set::RuleSet;
 use super::type_mismatches::type_mismatches;
@@ -35,6 +35,7 @@ pub struct DiffOptions<'a> {
 /// - The rules name types, but not this one.
 /// - A rule that forces replacement misses a changed key by a typo.
 /// - A replacement rests on a rule that does not fit its values, or that must tell drift from an edit.
+/// - A secret object gives another action than its content would.
 pub fn diff(
     old: impl Into<Vec<u8>>,
     new: impl Into<Vec<u8>>,
@@ -47,6 +48,7 @@ pub fn diff(
         return Err(rules.error(&mistake));
     }
     check_drift(&sites)?;
+    check_secrets(&sites)?;
 
     let Outcome { action, at_least, replaces, .. } = sites.combined_outcome().outcome();
     Ok(Diff {
@@ -61,26 +63,7 @@ pub fn diff(
     })
 }
 
-/// Classifies the only difference of two made-up documents, which tells an encoder whether it may drop the
-/// value at that path. `None` if a nested rule could make a part of an ignored value count again.
-pub fn classify_sample(texts: [Vec<u8>; 2], rules: &RuleSet, options: DiffOptions) -> Option<Classification> {
-    let compiled = rules.of_type(options.resource_type).ok()?;
-    let sites = decide(texts, Rc::clone(&compiled.rules), options.old_is).ok()?;
-    let (decision, site) = sites.site_decisions().last()?;
-
-    let overrides_ignore = |word| match word {
-        Word::Scope(scope) => !matches!(scope, Scope::Ignore | Scope::IgnoreLocal | Scope::Secret),
-        _ => false,
-    };
-    let level = sites.differences.rule_state(site.path).level();
-    let is_ignored = matches!(decision.classification, Classification::Ignored(_));
-    if is_ignored && sites.differences.rules().have_below(level, overrides_ignore) {
-        return None;
-    }
-    Some(decision.classification)
-}
-
-fn decide(texts: [Vec<u8>; 2], rules: Rc<Rules>, old_is: OldIs) -> Result<DecidedSites, DiffError> {
+pub fn decide(texts: [Vec<u8>; 2], rules: Rc<Rules>, old_is: OldIs) -> Result<DecidedSites, DiffError> {
     let [old, new] = pulumi_value::read_both_live(texts, Limits::default());
     let old = properties(old, DiffInput::Old)?;
     let new = properties(new, DiffInput::New)?;

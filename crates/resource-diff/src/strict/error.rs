@@ -9,7 +9,8 @@ use std::fmt;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct DiffError {
-    /// A code from `docs/diagnostics.md`, such as `unknown-word`, or else `not-an-object` or `drift-or-edit`.
+    /// A code from `docs/diagnostics.md`, such as `unknown-word`, or else `not-an-object`, `drift-or-edit`
+    /// or `rule-inside-secret`.
     pub code: &'static str,
     /// The mistake and its remedy. It quotes no value from the documents.
     pub message: String,

@@ -8,11 +8,13 @@ mod error;
 mod refusals;
 mod result;
 mod rule_set;
+mod samples;
 #[cfg(test)]
 mod tests;
 mod type_mismatches;
 
-pub use decision::{DiffOptions, classify_sample, diff};
+pub use decision::{DiffOptions, diff};
 pub use error::{DiffError, DiffInput};
 pub use result::{Diff, DiffAction, ScalarType, TypeMismatch};
 pub use rule_set::RuleSet;
+pub use samples::classify_sample;

@@ -3,9 +3,9 @@
 use super::error::{DiffError, DiffInput};
 use super::rule_set::CompiledRules;
 use crate::decide::{DecidedSites, SiteContext, SiteDecision};
-use crate::kinds::{Action, OldIs};
+use crate::kinds::{Action, Classification, OldIs, SettledBy};
 use crate::mistakes::{RuleUsage, missing_reference_key, misspelled_rules};
-use crate::rules::{Cost, ResolvedRules, Scope};
+use crate::rules::{ResolvedRules, Scope};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::diff::{PairId, Side};
 
@@ -18,10 +18,35 @@ pub fn rule_mistake(sites: &DecidedSites, rules: &CompiledRules) -> Option<Probl
 
 /// Refuses a replacement that is right for an edit but wrong for drift, if it could be either.
 pub fn check_drift(sites: &DecidedSites) -> Result<(), DiffError> {
-    match sites.contexts(SiteDecision::forces_replace).find(|(_, context)| may_be_drift(context)) {
-        Some((_, context)) => Err(drift_or_edit(&context)),
-        None => Ok(()),
+    let mut forcing = sites.contexts(SiteDecision::forces_replace);
+    let Some((_, context)) = forcing.find(|(_, context)| may_be_drift(context)) else { return Ok(()) };
+
+    let reason = "would force replacement, but its rules ignore drift, and a state cannot tell drift from an \
+                  edit; pass the previous inputs, with oldIs: \"inputs\"";
+    Err(error_at(&context, "drift-or-edit", reason))
+}
+
+/// A secret object is one difference, with the strongest cost of anything in it. Refuses if its content would
+/// give another action, as when a password changes beside an unchanged, immutable user name.
+pub fn check_secrets(sites: &DecidedSites) -> Result<(), DiffError> {
+    let differences = &sites.differences;
+    for (decision, site) in sites.site_decisions().filter(|(_, site)| !differences.is_plain(*site)) {
+        let is_engine_key = decision.classification == Classification::Ignored(SettledBy::BuiltIn);
+        let has_rules_inside =
+            differences.rules().patterns().lead_inside(differences.rule_state(site.path).level());
+        if is_engine_key || !has_rules_inside {
+            continue;
+        }
+
+        let Some(inside) = differences.inside_secret(site) else { continue };
+        let by_content = sites.decide_sites(&inside).iter().map(|inner| inner.effect.most).max();
+        if by_content.unwrap_or(Action::NoOp) != decision.effect.most {
+            let reason = "is a secret, so the rules for its parts cannot apply one by one; pass it unwrapped, or \
+                          wrap only its strings";
+            return Err(error_at(&sites.context(site), "rule-inside-secret", reason));
+        }
     }
+    Ok(())
 }
 
 /// Finds a misspelled rule for a key that is updated in place. A key that forces replacement anyway hides none.
@@ -82,19 +107,16 @@ fn may_be_drift(context: &SiteContext) -> bool {
 }
 
 fn tolerates_drift(resolved: &ResolvedRules) -> bool {
-    let replaces_only_for_edits = resolved.cost.as_ref().is_some_and(|(_, rule)| {
-        rule.words.iter().any(|term| term.word.cost() > Some(Cost::ChangesId) && term.has("local"))
-    });
+    let replaces_only_for_edits = resolved
+        .cost
+        .as_ref()
+        .is_some_and(|(_, rule)| rule.words.iter().any(|term| term.word.can_replace() && term.has("local")));
     replaces_only_for_edits || resolved.scope(Scope::IgnoreRemote).is_some()
 }
 
-fn drift_or_edit(context: &SiteContext) -> DiffError {
-    let message = format!(
-        "`{}` would force replacement, but its rules ignore drift, and a state cannot tell drift from an edit; \
-         pass the previous inputs, with oldIs: \"inputs\"",
-        context.path()
-    );
+fn error_at(context: &SiteContext, code: &'static str, reason: &str) -> DiffError {
+    let message = format!("`{}` {reason}", context.path());
     let old = context.differences.pairs.documents(PairId::MAIN).old;
     let span = old.span(context.differences.main_node(context.site, Side::Old));
-    DiffError::new("drift-or-edit", message, DiffInput::Old).at(Some(span), old.source())
+    DiffError::new(code, message, DiffInput::Old).at(Some(span), old.source())
 }

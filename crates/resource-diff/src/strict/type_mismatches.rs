@@ -15,13 +15,13 @@ use super::result::{ScalarType, TypeMismatch};
 use crate::compare::Pairing;
 use crate::decide::{DecidedSites, SiteContext, SiteDecision};
 use crate::mismatch::is_lossless_mismatch;
-use crate::rules::{EqualityWord, has_equality};
+use crate::rules::{EqualityWord, Term, has_equality};
 use json_diff::diff::{PathId, PathPart, Side};
 use json_diff::json::Document;
 use json_diff::kinds::ValueType;
 use json_diff::pulumi_value;
 
-/// One side of a difference. For a secret, its content.
+/// One side of a difference. For a secret, it is the content, and for an object under `ref`, the ID.
 struct TypedScalar {
     scalar_type: ScalarType,
     json: String,
@@ -65,7 +65,10 @@ fn mismatch(removed: &ChangedSite, added: &ChangedSite) -> Option<TypeMismatch> 
 
 fn scalar(context: &SiteContext, side: Side) -> Option<TypedScalar> {
     let node = context.differences.paths.values(context.site.path).side(side)?;
+    let id_key = context.resolved().equalities().iter().find_map(Term::reference_key);
+
     pulumi_value::opened(context.documents.side(side), node, |document: &Document, node| {
+        let node = id_key.and_then(|key| document.member(node, key)).unwrap_or(node);
         let scalar_type = match pulumi_value::type_of(document, node) {
             ValueType::String => ScalarType::String,
             ValueType::Number => ScalarType::Number,
@@ -98,9 +101,13 @@ fn mismatches_in_sets(elements: &[ChangedSite]) -> Vec<TypeMismatch> {
 fn pairing_key(context: &SiteContext, side: Side) -> Option<Vec<u8>> {
     let TypedScalar { scalar_type, json } = scalar(context, side)?;
     let is_string = scalar_type == ScalarType::String;
+    // The number `6.0` pairs with the string `"6"`.
     let text = if is_string { json.trim_matches('"') } else { json.trim_end_matches(".0") };
-    let is_old_the_string = is_string == (side == Side::Old);
+    let converts_from_string = match side {
+        Side::Old => is_string,
+        Side::New => !is_string,
+    };
 
     let set = parent(context).index().to_le_bytes();
-    Some([&set[..], &[u8::from(is_old_the_string)], text.as_bytes()].concat())
+    Some([&set[..], &[u8::from(converts_from_string)], text.as_bytes()].concat())
 }
