@@ -68,8 +68,16 @@ const IMPORT = 'import { compare, init } from "whyreplace";';
 const PRINT = 'console.log(compare({ n: "6" }, { n: 6 }).findings[0].cause);';
 const WORKER = ["workerd", "worker", "browser"];
 
-/** Text that only the embedded module has. */
-const MODULE_TEXT = readFileSync(join(installed, "dist/package/module-text.js"), "utf8").slice(100, 200);
+/** Returns text that only this embedded module has. */
+const excerptOf = (file: string) =>
+  readFileSync(join(installed, "dist/package", file), "utf8").slice(100, 200);
+const MODULE_TEXT = excerptOf("module-text.js");
+
+/** Returns a statement that compiles a module into `globalThis.wasm`, as a Worker's import would. */
+function compileStatement(name: string): string {
+  const file = JSON.stringify(join(installed, "dist/package", name));
+  return `globalThis.wasm = new WebAssembly.Module(process.getBuiltinModule("node:fs").readFileSync(${file}));`;
+}
 
 describe("export conditions", () => {
   test.each(TOOLS)("every export resolves for %s", (_, conditions, entry) => {
@@ -136,9 +144,7 @@ describe("a Cloudflare Worker's bundle", () => {
   test("runs the module that it is given, and embeds no other", async () => {
     const code = await workerWith("await init(globalThis.wasm)");
     expect(code.includes(MODULE_TEXT)).toBe(false);
-    const file = JSON.stringify(join(installed, "dist/package/whyreplace.wasm"));
-    const setup = `globalThis.wasm = new WebAssembly.Module(process.getBuiltinModule("node:fs").readFileSync(${file}));`;
-    expect(run(setup + code, tmpdir(), AS_MODULE)).toBe("type");
+    expect(run(compileStatement("whyreplace.wasm") + code, tmpdir(), AS_MODULE)).toBe("type");
   });
 
   test("explains that init() needs the module", async () => {
@@ -148,5 +154,81 @@ describe("a Cloudflare Worker's bundle", () => {
 
   test("finds the installed module when Node prerenders it", async () => {
     expect(run(await workerWith("await init()"), folder, AS_MODULE)).toBe("type");
+  });
+});
+
+describe("whyreplace/diff", () => {
+  const IMPORT_DIFF = 'import { diff, init } from "whyreplace/diff";';
+  const DECIDE = 'console.log(diff({ n: "6" }, { n: 6 }, { rules: {}, oldIs: "inputs" }).action);';
+
+  /** The counterpart of each entry point of `whyreplace`. */
+  const ENTRIES: Record<string, string> = {
+    "index.js": "diff.js",
+    "index.cjs": "diff.cjs",
+    "node-bundle.js": "diff-node-bundle.js",
+    "workerd.js": "diff-workerd.js",
+  };
+
+  /** Text that identifies each part of the package in a bundle. */
+  const PARTS = {
+    "small module": excerptOf("diff-text.js"),
+    "large module": MODULE_TEXT,
+    "large module's loader": "whyreplace.wasm",
+    results: "changedProperties",
+    reports: "known after apply",
+  };
+  const partsIn = (code: string) =>
+    Object.entries(PARTS).flatMap(([part, text]) => (code.includes(text) ? part : []));
+
+  const workerWith = async (setup: string) =>
+    (await bundle(`${IMPORT_DIFF} ${setup}; ${DECIDE}`, WORKER, { ssr: true }))[0].code;
+
+  test.each(TOOLS)("resolves for %s", (_, conditions, entry) => {
+    expect(basename(resolved(exports["./diff"], conditions))).toBe(ENTRIES[entry]);
+  });
+
+  test.each(Object.values(ENTRIES))("%s has exactly three exports", (entry) => {
+    const script = `const entry = require("./node_modules/whyreplace/dist/package/${entry}");
+      console.log(JSON.stringify(Object.keys(entry).sort()));`;
+    expect(JSON.parse(run(script))).toEqual(["diff", "init", "unknown"]);
+  });
+
+  test.each([
+    ["import", IMPORT_DIFF, AS_MODULE],
+    ["require", 'const { diff } = require("whyreplace/diff");', "--no-experimental-require-module"],
+  ])("needs no init() in Node, with %s", (_, load, flag) => {
+    expect(run(`${load} ${DECIDE}`, folder, flag)).toBe("update");
+  });
+
+  test.each([
+    ["a browser", ["module", "browser"], false, "await init();"],
+    ["Node", ["module", "node"], true, ""],
+  ])("a bundle for %s runs on the small module alone", async (_, conditions, ssr, setup) => {
+    const [{ code }, ...otherFiles] = await bundle(`${IMPORT_DIFF} ${setup} ${DECIDE}`, conditions, { ssr });
+
+    expect(otherFiles).toEqual([]);
+    expect(partsIn(code)).toEqual(["small module"]);
+    expect(run(code, tmpdir(), AS_MODULE)).toBe("update");
+  });
+
+  test("a bundle with both entry points has every part", async () => {
+    const source = `import * as all from "whyreplace"; ${IMPORT_DIFF} console.log(all, diff, init);`;
+    const [{ code }] = await bundle(source, ["module", "browser"]);
+    expect(partsIn(code)).toEqual(Object.keys(PARTS));
+  });
+
+  test("a Worker runs the module that it is given, and embeds none", async () => {
+    const code = await workerWith("await init(globalThis.wasm)");
+    expect(partsIn(code)).toEqual([]);
+    expect(run(compileStatement("diff.wasm") + code, tmpdir(), AS_MODULE)).toBe("update");
+  });
+
+  test("a Worker explains that init() needs the module", async () => {
+    const code = await workerWith("await init().catch((error) => process.exit(console.log(error.message)))");
+    expect(run(code, tmpdir(), AS_MODULE)).toContain('import wasm from "whyreplace/diff.wasm"');
+  });
+
+  test("a Worker finds the installed module when Node prerenders it", async () => {
+    expect(run(await workerWith("await init()"), folder, AS_MODULE)).toBe("update");
   });
 });

@@ -54,7 +54,7 @@ describe.skipIf(process.platform === "win32")("prepare", () => {
   });
 });
 
-test("npm packs the module only from a release build", { tags: "smoke" }, () => {
+test("npm packs the modules only from a release build", { tags: "smoke" }, () => {
   const [program = "", ...first] = npm();
   const args = [...first, "pack", "--dry-run", "--json", "--ignore-scripts"];
   const [{ files }] = JSON.parse(execFileSync(program, args, { encoding: "utf8" })) as [
@@ -62,6 +62,7 @@ test("npm packs the module only from a release build", { tags: "smoke" }, () => 
   ];
   const modules = files
     .map(({ path }) => basename(path))
-    .filter((name) => /^module-text\.js$|\.wasm$/.test(name));
-  expect(modules.sort()).toEqual(existsSync(developmentStamp) ? [] : ["module-text.js", "whyreplace.wasm"]);
+    .filter((name) => /^(?:diff|module)-text\.js$|\.wasm$/.test(name));
+  const released = ["diff-text.js", "diff.wasm", "module-text.js", "whyreplace.wasm"];
+  expect(modules.sort()).toEqual(existsSync(developmentStamp) ? [] : released);
 });

@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, inject, test } from "vitest";
 import * as whyreplace from "whyreplace";
+import * as diffEntry from "whyreplace/diff";
 
 const directory = join(inject("package"), "dist", "package");
 
@@ -17,8 +18,16 @@ function expectDocumented(page: string, names: string[]): void {
   expect(names.filter((name) => !documented.has(name))).toEqual([]);
 }
 
+/** Lists the members of a published interface, except deprecated ones. */
+function membersOf(name: string, file: string): string[] {
+  const source = readFileSync(join(directory, "types", file), "utf8");
+  const body = new RegExp(`^export interface ${name}[ <].*?^}`, "ms").exec(source)?.[0] ?? "";
+  const current = body.replace(/@deprecated.*?\*\/\s+\w+/gs, "");
+  return current.match(/(?<=^ {4}(?:readonly )?)\w+(?=\??:)/gm) ?? [];
+}
+
 test("every runtime export is documented", () => {
-  expectDocumented("api.md", Object.keys(whyreplace));
+  expectDocumented("api.md", Object.keys({ ...whyreplace, ...diffEntry }));
 });
 
 test.each([
@@ -28,10 +37,15 @@ test.each([
   ["MarkdownOptions", "render/markdown/report.d.ts"],
   ["SharedOptions", "share/links.d.ts"],
 ])("every non-deprecated member of %s is documented", (name, file) => {
-  const source = readFileSync(join(directory, "types", file), "utf8");
-  const body = new RegExp(`^export interface ${name} .*?^}`, "ms").exec(source)?.[0] ?? "";
-  const current = body.replace(/@deprecated.*?\*\/\s+\w+/gs, "");
-  expectDocumented("api.md", current.match(/(?<=^ {4}(?:readonly )?)\w+(?=\??:)/gm) ?? []);
+  expectDocumented("api.md", membersOf(name, file));
+});
+
+test.each([
+  ["DiffOptions", "javascript.md"],
+  ["Diff", "javascript.md"],
+  ["TypeMismatch", "api.md"],
+])("every member of %s is documented in %s", (name, page) => {
+  expectDocumented(page, membersOf(name, "diff/types.d.ts"));
 });
 
 test("every flag is documented", () => {
