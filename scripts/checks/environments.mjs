@@ -28,20 +28,31 @@ const WORKER_DATE = "2025-01-01";
 /** The start of a gzip stream in Base64. */
 const EMBEDDED_MODULE = /H4sI[\w+/]{1000}/;
 
-/** The program that every environment runs. Its `answer` is "FINE" on success. */
+/** The program that every environment runs, on both modules. Its `answer` is "FINE" on success. */
 const PROGRAM = `
   const rules = { "*": { a: ["integer", "immutable"] } };
   const { plain, verdict } = whyreplace.compare('{"a": "1"}', { a: 1 }, { rules });
   const bad = whyreplace.compare("{", "{}").diagnostics.length;
   const plan = whyreplace.review(JSON.stringify([{ address: "a.b", type: "a", old: { x: 1 }, new: { x: 2 } }]));
   const bucket = whyreplace.compare({ bucket: "a" }, { bucket: "b" }, { type: "aws_s3_bucket", facts });
-  const said = [plain.action, verdict.action, bad, plan.resources[0].verdict.action, bucket.verdict.action].join(" ");
-  const answer = said === "replace no-op 1 update replace" && whyreplace.toMarkdown(plan).includes("a.b") ? "FINE" : said;
+  const decided = small.diff({ a: "1", b: "2" }, { a: small.unknown(), b: 2 }, { rules, oldIs: "inputs" });
+  const said = [
+    plain.action, verdict.action, bad, plan.resources[0].verdict.action, bucket.verdict.action,
+    decided.action, decided.atLeast, decided.typeMismatches[0].path,
+  ].join(" ");
+  const expected = "replace no-op 1 update replace replace update b";
+  const answer = said === expected && whyreplace.toMarkdown(plan).includes("a.b") ? "FINE" : said;
 `;
-const IMPORTS =
-  'import * as whyreplace from "whyreplace";\nimport { facts } from "whyreplace/provider-facts";\n';
-const WITH_IMPORT = `${IMPORTS}await whyreplace.init();\n${PROGRAM}`;
-const WITH_REQUIRE = `const whyreplace = require("whyreplace");\nconst { facts } = require("whyreplace/provider-facts");\n${PROGRAM}`;
+const IMPORTS = `import * as whyreplace from "whyreplace";
+import * as small from "whyreplace/diff";
+import { facts } from "whyreplace/provider-facts";
+`;
+const INIT = "Promise.all([whyreplace.init(), small.init()])";
+const WITH_IMPORT = `${IMPORTS}await ${INIT};\n${PROGRAM}`;
+const WITH_REQUIRE = `const whyreplace = require("whyreplace");
+const small = require("whyreplace/diff");
+const { facts } = require("whyreplace/provider-facts");
+${PROGRAM}`;
 const PRINTED = "console.log(answer);\n";
 const SHOWN = "document.title = answer;\n";
 const PAGE = (script) =>
@@ -50,12 +61,16 @@ const PAGE = (script) =>
 const TYPED = `import { compare, init, type Comparison, type RuleSet } from "whyreplace";
 import { CATALOGUE } from "whyreplace/catalogue";
 import { schemas } from "whyreplace/cloudformation-schemas";
+import { diff, type Diff } from "whyreplace/diff";
 import { facts } from "whyreplace/provider-facts";
 export const table: string = schemas;
 export const rules: RuleSet = { "*": { a: ["integer"] } };
 export const answer: Comparison = compare('{"a": "1"}', null, { rules, facts });
 export const started: Promise<void> = init();
 export const words: number = CATALOGUE.length;
+export const decided: Diff = diff({ a: "1" }, { a: 1 }, { rules, oldIs: "inputs" });
+// @ts-expect-error
+diff({}, {}, { rules: { "*": { a: "interger" } }, oldIs: "inputs" });
 `;
 const typed = (about, compiler, options, more = {}) => ({
   name: `TypeScript, ${about}`,
@@ -170,17 +185,20 @@ const ROWS = [
       "wrangler.json": JSON.stringify({ name: "a", main: "a.js", compatibility_date: WORKER_DATE }),
       "a.js": `${IMPORTS}
 import module from "whyreplace/whyreplace.wasm";
+import smallModule from "whyreplace/diff.wasm";
 export default { async test() {
-const refusal = await whyreplace.init().catch((error) => error.message);
-if (!refusal.includes("init(wasm)")) throw new Error(refusal);
-await whyreplace.init(module);\n${PROGRAM}${PRINTED}} };\n`,
+for (const [entry, wasm] of [[whyreplace, module], [small, smallModule]]) {
+  const refusal = await entry.init().catch((error) => error.message);
+  if (!refusal.includes("init(wasm)")) throw new Error(refusal);
+  await entry.init(wasm);
+}\n${PROGRAM}${PRINTED}} };\n`,
     },
     run: (folder) => {
       tool(folder, "wrangler", "deploy", "--dry-run", "--outdir", "out");
       const out = join(folder, "out");
       if (EMBEDDED_MODULE.test(readFileSync(join(out, "a.js"), "utf8"))) return "the module is shipped twice";
-      const [wasm] = wasmFilesIn(out);
-      const modules = `(name = "a.js", esModule = embed "a.js"), (name = "${wasm}", wasm = embed "${wasm}")`;
+      const wasm = wasmFilesIn(out).map((name) => `(name = "${name}", wasm = embed "${name}")`);
+      const modules = `(name = "a.js", esModule = embed "a.js"), ${wasm.join(", ")}`;
       const config = `using Workerd = import "/workerd/workerd.capnp";
 const config :Workerd.Config = (services = [(name = "a", worker = (compatibilityDate = "${WORKER_DATE}", modules = [${modules}]))]);\n`;
       writeFileSync(join(out, "config.capnp"), config);
@@ -208,7 +226,7 @@ const config :Workerd.Config = (services = [(name = "a", worker = (compatibility
     install: ["esbuild"],
     files: {
       "index.html": '<!doctype html><title>wait</title><script src="/out/a.js"></script>\n',
-      "a.js": `${IMPORTS}whyreplace.init().then(() => {\n${PROGRAM}${SHOWN}});\n`,
+      "a.js": `${IMPORTS}${INIT}.then(() => {\n${PROGRAM}${SHOWN}});\n`,
     },
     run: (folder) => {
       tool(folder, "esbuild", "a.js", "--bundle", "--format=iife", "--outfile=out/a.js");
@@ -280,7 +298,7 @@ export default { mode: "production", entry: "./a.js", output: { path: resolve("o
       "app/layout.jsx": "export default ({ children }) => <html><body>{children}</body></html>;\n",
       "app/page.jsx": `${IMPORTS}
 import { Element } from "./element.jsx";
-export default async function Page() {\nawait whyreplace.init();\n${PROGRAM}\nreturn <main><b>{answer}</b><Element /></main>;\n}\n`,
+export default async function Page() {\nawait ${INIT};\n${PROGRAM}\nreturn <main><b>{answer}</b><Element /></main>;\n}\n`,
       "app/element.jsx": `"use client";
 import "whyreplace/element";
 export const Element = () => <why-replace old='{"a": "1"}' new='{"a": 1}' />;\n`,
@@ -313,8 +331,7 @@ await runAsScript(import.meta.url, async (parts) => {
   const archive = packPackage(folder);
   const failed = [];
   for (const row of rows) {
-    const said = await answerOf(row, archive, mkdtempSync(join(folder, "row-")));
-    const isFine = said.includes("FINE");
+    const { said, isFine } = await answerOf(row, archive, mkdtempSync(join(folder, "row-")));
     console.log(`${isFine ? "pass" : "FAIL"}  ${row.name}${isFine ? "" : `\n${said.trim().slice(-600)}`}`);
     if (!isFine) failed.push(row.name);
   }
@@ -340,9 +357,11 @@ async function answerOf({ install = [], files, run, source }, archive, folder) {
       source?.(folder) ?? archive,
       ...install,
     );
-    return await run(folder);
+    const said = await run(folder);
+    return { said, isFine: said.includes("FINE") };
   } catch (error) {
-    return error.message;
+    // An error fails the row even if it quotes the program's "FINE", as Jest's does.
+    return { said: error.message, isFine: false };
   } finally {
     for (const name of readdirSync(folder)) rmSync(join(folder, name), { recursive: true, force: true });
   }
