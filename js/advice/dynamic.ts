@@ -25,7 +25,7 @@ const it = (properties: readonly FixedProperty[]): string => (properties.length 
 export const DYNAMIC = {
   RequestedOrOutput: (_, context) => ({
     ...ACTIONS.Requested({ name: "Requested" }, context),
-    more: `If you did not request it, skip the output \`id\` in ${DIFF}.`,
+    more: `If you did not request it, skip the output \`id\` in ${DIFF} while the inputs lack it.`,
   }),
   OwnDiff: (situation, context) => {
     const { rewritten, unreturned, outputs, securityOutputs, equal, rivals, hasCode, hasSecret } = situation;
@@ -52,7 +52,8 @@ export const DYNAMIC = {
 /** These take the place of the templates that would upgrade the provider, or ignore an unchanged input. */
 export const DYNAMIC_VARIANTS: Partial<Templates> = {
   Unreturned: ({ properties, hasSecret }, context) => returning(properties, hasSecret, context),
-  EqualInputs: () => ({
+  EqualInputs: ({ stateKeys }) => ({
+    reading: stateKeys.length > 0 && candidatesText(stateKeys),
     text: `Unless a secret or the provider's code changed, print both sides in ${DIFF} to find the key that differs.`,
     more: "The old side is the state, with the outputs.",
   }),
@@ -85,6 +86,9 @@ export const DYNAMIC_VARIANTS: Partial<Templates> = {
   ValuelessUpdate: () => ({ text: "Run `pulumi preview --json` to compare the inputs with the state." }),
   ValuelessCause: () => ({ ...PREVIEWS.ValuelessCause(), more: false }),
 };
+
+const candidatesText = (stateKeys: FixedProperty[]): string =>
+  `Only the state has ${namesIn(stateKeys)}, which may cause this update.`;
 
 function normalizing(situation: OwnDiff, context: AdviceContext): Prose {
   const { rewritten, otherMismatches, isEquivalent, mayBeEdited } = situation;
@@ -155,7 +159,7 @@ const returning = (properties: FixedProperty[], hasSecret: boolean, { target }: 
 
 const skipping = (outputs: FixedProperty[]): Prose => ({
   reading: `Neither the old inputs nor the new ones have ${namesIn(outputs)}.`,
-  text: `Skip ${it(outputs)} in ${DIFF}, unless that would hide drift or an intended rotation.`,
+  text: `While the inputs lack ${it(outputs)}, skip ${it(outputs)} in ${DIFF}, unless that would hide drift or an intended rotation.`,
 });
 
 const reviewing = (settings: FixedProperty[]): Prose => ({

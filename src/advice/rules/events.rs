@@ -4,9 +4,11 @@ use crate::advice::situation::{Advice, Situation};
 use crate::advice::subject::{Subject, properties_at};
 use crate::model::Truth;
 use crate::plan::is_regenerated_name;
-use crate::schema::{Action, Event};
+use crate::schema::{Action, Event, FixedProperty, OldIs};
 use json_diff::path::{Path, Step};
 use resource_diff::decide::SiteDecision;
+use resource_diff::engine_keys::is_pulumi_metadata;
+use resource_diff::syntax::cursor::Cursor;
 
 /// A version is deleted, and the stack creates its successor.
 pub fn new_version(subject: &Subject) -> Option<Advice> {
@@ -68,10 +70,29 @@ pub fn triggered(subject: &Subject) -> Option<Advice> {
 pub fn equal_inputs(subject: &Subject) -> Option<Advice> {
     subject.has_event(&[Event::NoInputChange]).then(|| {
         let properties = properties_at(subject.plan.cause_paths(subject.index));
-        subject
-            .advice(Situation::EqualInputs { properties, is_provider: subject.change.is_provider() })
-            .recurring()
+        let is_provider = subject.change.is_provider();
+        let state_keys = keys_only_in_state(subject);
+        subject.advice(Situation::EqualInputs { properties, is_provider, state_keys }).recurring()
     })
+}
+
+/// The top-level keys that would cause a dynamic resource's update if its `diff` compares whole objects.
+fn keys_only_in_state(subject: &Subject) -> Vec<FixedProperty> {
+    let is_dynamic_update = subject.change.is_dynamic() && subject.action == Action::Update;
+    if !is_dynamic_update || subject.change.old_is() != OldIs::State {
+        return Vec::new();
+    }
+
+    let Some(reviewed) = subject.reviewed() else { return Vec::new() };
+    let (state, inputs) = (Cursor::root(&reviewed.documents.old), Cursor::root(&reviewed.documents.new));
+    // If a side is secret or unknown as a whole, its members are not the resource's keys.
+    if state.is_special() || inputs.is_special() {
+        return Vec::new();
+    }
+
+    let members = state.members().filter(|(key, _)| !inputs.has(key) && !is_pulumi_metadata(key));
+    let paths: Vec<Path> = members.map(|(key, _)| Path(vec![Step::Key(key)])).collect();
+    properties_at(paths.iter())
 }
 
 /// Only the unknown outputs of one updated resource force the replacement.

@@ -87,7 +87,7 @@ pub fn equal_values(changed: &ChangedAttributes) -> Option<Advice> {
     let is_provider = changed.change.is_provider();
     advise(changed, Diagnosis::NoVisibleChange, |properties| {
         if is_preview {
-            Situation::EqualInputs { properties, is_provider }
+            Situation::EqualInputs { properties, is_provider, state_keys: Vec::new() }
         } else {
             Situation::EqualValues {}
         }
