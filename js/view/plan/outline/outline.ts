@@ -300,9 +300,15 @@ function similarityKey(resource: Resource): string {
     securityKey(resource),
     // Separate dynamic resources by their fix: equal rows may come from an edit in one,
     // and the state in another.
-    isDynamic(resource.type) && resource.fixes[0]?.kind,
+    isDynamic(resource.type) && dynamicFixKey(resource),
     ...new Set(causes),
   ].join("\n");
+}
+
+/** If no input differs, the fix names keys of the state that no row shows, so its whole text must agree. */
+function dynamicFixKey({ because, fixes: [fix] }: Resource): string | undefined {
+  const hasEqualInputs = because.some(({ event }) => event === "no-input-change");
+  return hasEqualInputs ? fix?.text : fix?.kind;
 }
 
 /** Advice depends on the type, and ordinary updates need none. */
