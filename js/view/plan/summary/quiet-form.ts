@@ -38,7 +38,9 @@ export function quietForm(report: PlainPlan): QuietForm {
   const [first, ...others] = [...report.resources, ...report.drift];
   const action = soleAction(report);
   const isAlone = first !== undefined && others.length === 0;
-  return { action, omitsHeading: action !== null && isAlone && isUnnamed(first) };
+
+  // In JSON, no row needs to be marked with the action, so keep the heading that names it.
+  return { action, omitsHeading: isText(report) && action !== null && isAlone && isUnnamed(first) };
 }
 
 /** For example "Replacement". Null unless the totals count one resource and nothing else. */
