@@ -13,7 +13,7 @@ mod pair;
 mod secrets;
 
 pub use header::{DiffSource, KubernetesName, LineDiffHeader};
-pub use line_diff::{outranks_plan_fragment, outside_hunks};
+pub use line_diff::{only_reorders, outranks_plan_fragment, outside_hunks};
 pub use loose::read_pasted;
 pub use pair::{Excerpt, ExcerptPair, InputObject, edited_source};
 

@@ -1,5 +1,6 @@
 //! The diff and the name of a plan's resource.
 
+use crate::input::excerpt::only_reorders;
 use crate::model::{ResourceChange, Section};
 use crate::plan::ReviewedPlan;
 use crate::plan::analysis::weak_evidence::is_uncompared;
@@ -48,6 +49,7 @@ impl ReviewedPlan {
         }
         self.shorten_rows(id, &mut rows);
         rows.iter_mut().for_each(clear_member_order);
+        label_reordered_hunks(change, &reviewed, &mut rows);
         mark_rows(change, &mut rows);
         if change.section == Section::Planned {
             mark_uncompared(change, &reviewed, differences, &mut rows);
@@ -247,4 +249,25 @@ fn provider_row(change: &ResourceChange, reviewed: &ReviewedResource) -> Option<
     };
 
     Some(DiffRow { old: shown(from), new: shown(to), ..real_row(path.to_string()) })
+}
+
+/// Labels a list whose hunks only reorder its elements. They may not show which inner list that is, so the row
+/// is never cleared, and the finding remains a real change.
+fn label_reordered_hunks(change: &ResourceChange, reviewed: &ReviewedResource, rows: &mut [DiffRow]) {
+    for path in &change.printed.hunk_paths {
+        let sides = [&reviewed.documents.old, &reviewed.documents.new];
+        let [Some(old), Some(new)] = sides.map(|side| Cursor::at(side, path.find(side)?).text()) else {
+            continue;
+        };
+        if !only_reorders([&old, &new]) {
+            continue;
+        }
+
+        let printed = path.to_string();
+        let row = rows.iter_mut().find(|row| row.path == printed);
+        if let Some(row) = row.filter(|row| row.class == Classification::Different && !row.is_sensitive()) {
+            row.cause = Cause::Order;
+            row.really_changes = ReallyChanges::Unknown;
+        }
+    }
 }

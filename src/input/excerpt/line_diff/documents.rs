@@ -90,7 +90,7 @@ fn read_files<'d, 't>(
         }
     }
 
-    let has_result = |file: &ParsedFile| !file.hunks.is_empty() || is_whole_by_helm(file.file);
+    let has_result = |file: &ParsedFile| !file.hunks.is_empty() || is_stated_by_helm(file.file);
     if let Some(unread) = first_unread
         && !files.iter().any(has_result)
     {
@@ -102,9 +102,10 @@ fn read_files<'d, 't>(
     Ok(files)
 }
 
-/// Helm's header states the verdict, even if no line can be read.
-fn is_whole_by_helm(file: &DiffFile) -> bool {
-    file.header.source == DiffSource::Helm && file.absent_side.is_some()
+/// Whether Helm says what happens to an object, so that it gets a report even if no line can be read.
+fn is_stated_by_helm(file: &DiffFile) -> bool {
+    let is_added_or_removed = file.header.source == DiffSource::Helm && file.absent_side.is_some();
+    is_added_or_removed || file.notice.is_some()
 }
 
 fn add_hunk<'d, 't>(file: &mut ParsedFile<'d, 't>, hunk: &'d Hunk<'t>, trees: HunkTrees) {

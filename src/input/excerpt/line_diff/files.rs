@@ -16,6 +16,16 @@ pub struct DiffFile<'t> {
     pub absent_side: Option<Side>,
     /// Whether any of its lines belongs to a Secret.
     pub shows_secret: bool,
+    pub notice: Option<HelmNotice>,
+}
+
+/// What `helm diff` states about an object in place of its lines.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum HelmNotice {
+    /// `--suppress`, `--suppress-secrets` or `--suppress-output-line-regex` withholds them.
+    Suppressed,
+    /// `--take-ownership` adopts the object. The old and the new release follow the heading.
+    Ownership,
 }
 
 impl DiffFile<'_> {
@@ -100,7 +110,29 @@ pub fn helm_file(text: &str) -> Option<DiffFile<'_>> {
     ];
     let (title, absent_side) =
         endings.into_iter().find_map(|(ending, side)| Some((text.trim_end().strip_suffix(ending)?, side)))?;
+    Some(DiffFile { absent_side, ..helm_object(title)? })
+}
 
+/// `shop, cart, ConfigMap (v1) changed ownership:`
+pub fn helm_notice_file(text: &str) -> Option<(DiffFile<'_>, HelmNotice)> {
+    let (title, ending) = text.trim_end().rsplit_once(") ")?;
+    let notice = match ending {
+        "has changed, but diff is empty after suppression." => HelmNotice::Suppressed,
+        "changed ownership:" => HelmNotice::Ownership,
+        _ => return None,
+    };
+
+    // After indentation or a log's prefix, no other object's lines can be read. Skip the heading then, so
+    // that it does not stand for the whole diff.
+    let (namespace, _) = title.split_once(", ")?;
+    if namespace.contains(char::is_whitespace) {
+        return None;
+    }
+    Some((helm_object(title)?, notice))
+}
+
+/// Reads a heading up to its closing parenthesis.
+fn helm_object(title: &str) -> Option<DiffFile<'_>> {
     let (name, group) = title.rsplit_once(" (")?;
     let (place, kind) = name.rsplit_once(", ")?;
     let (namespace, own_name) = place.rsplit_once(", ").unwrap_or(("", place));
@@ -108,7 +140,7 @@ pub fn helm_file(text: &str) -> Option<DiffFile<'_>> {
 
     let object = Some(KubernetesName::new(group, kind, namespace.trim(), own_name));
     let header = LineDiffHeader { source: DiffSource::Helm, object };
-    Some(DiffFile { name, header, absent_side, ..DiffFile::default() })
+    Some(DiffFile { name, header, ..DiffFile::default() })
 }
 
 /// `===== apps/Deployment shop/cart ======`

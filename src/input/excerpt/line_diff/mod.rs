@@ -22,11 +22,13 @@ mod files;
 mod hunks;
 mod items;
 mod layout;
+mod order;
 mod outside;
 mod split;
 mod strays;
 mod tree;
 
+pub use order::only_reorders;
 pub use outside::outside_hunks;
 
 use super::pair::ExcerptPair;
@@ -42,7 +44,8 @@ use tree::HunkTrees;
 pub fn read(source: &Source, limits: Limits) -> Option<Result<ExcerptPair, ParseFailure>> {
     let lines = plain_lines(source.text());
     let diff = LineDiff::split(&lines);
-    if diff.hunks.is_empty() || (diff.has_plan_row && !diff.has_header()) {
+    let has_change = !diff.hunks.is_empty() || diff.has_helm_notice();
+    if !has_change || (diff.has_plan_row && !diff.has_header()) {
         return None;
     }
 

@@ -1,8 +1,8 @@
 //! Splits a line diff into files and hunks.
 
-use super::files::{DiffFile, argo_file, helm_file, unified_file};
+use super::files::{DiffFile, HelmNotice, argo_file, helm_file, helm_notice_file, unified_file};
 use super::hunks::{Hunk, HunkLine, Sign, is_json_member, is_plan_row};
-use super::strays::{StrayChange, notice_reason, strays_in};
+use super::strays::{StrayChange, helm_reason, notice_reason, strays_in};
 use crate::input::excerpt::header::DiffSource;
 use crate::tools::common::terminal::{strip_ansi, strip_timestamp};
 use json_diff::diff::Side;
@@ -52,7 +52,11 @@ impl<'t> LineDiff<'t> {
     }
 
     pub fn has_header(&self) -> bool {
-        self.hunks.iter().any(|hunk| hunk.has_header)
+        self.hunks.iter().any(|hunk| hunk.has_header) || self.has_helm_notice()
+    }
+
+    pub fn has_helm_notice(&self) -> bool {
+        self.files.iter().any(|file| file.notice.is_some())
     }
 }
 
@@ -115,6 +119,9 @@ impl<'t> Splitter<'t> {
             self.hunk.lacks_final_newline = true;
             return;
         }
+        if self.read_helm_notice(text, line) {
+            return;
+        }
         if let Some(reason) = notice_reason(text) {
             self.diff.strays.push(StrayChange { offset: line.end, reason, file: None });
         }
@@ -131,6 +138,35 @@ impl<'t> Splitter<'t> {
             return self.start_hunk(self.hunk.has_header);
         }
         self.read_content(text, line);
+    }
+
+    /// Returns false if the line is no part of a [`HelmNotice`].
+    fn read_helm_notice(&mut self, text: &'t str, line: &PlainLine) -> bool {
+        if let Some((file, notice)) = helm_notice_file(text) {
+            self.start_file(file, true);
+            self.add_helm_notice(notice, line);
+            return true;
+        }
+
+        let file = &self.diff.files[self.hunk.file];
+        let is_suppression = text.starts_with("+ Changes suppressed on sensitive content of type ");
+        if is_suppression && file.header.source == DiffSource::Helm {
+            self.add_helm_notice(HelmNotice::Suppressed, line);
+            return true;
+        }
+        file.notice == Some(HelmNotice::Ownership) && self.hunk.lines.is_empty() && is_release(text)
+    }
+
+    /// Counts the current object as one unread change. Any further lines are not under its heading.
+    fn add_helm_notice(&mut self, notice: HelmNotice, line: &PlainLine) {
+        self.start_hunk(false);
+
+        let index = self.hunk.file;
+        if self.diff.files[index].notice.is_none() {
+            self.diff.files[index].notice = Some(notice);
+            let stray = StrayChange { offset: line.end, reason: helm_reason(notice), file: Some(index) };
+            self.diff.strays.push(stray);
+        }
     }
 
     /// Returns false if the line is no header.
@@ -259,6 +295,11 @@ fn starts_patch(text: &str) -> bool {
 /// A patch ends with `-- ` and the version of git.
 fn is_patch_signature(text: &str, next: &str) -> bool {
     text.trim_end() == "--" && next.starts_with(|first: char| first.is_ascii_digit()) && next.contains('.')
+}
+
+/// `+ NAMESPACE/RELEASE`, or a sign alone if no release owned the object.
+fn is_release(text: &str) -> bool {
+    text.strip_prefix(['-', '+']).is_some_and(|name| !name.trim().contains([' ', ':']))
 }
 
 fn sign_of(sign: &str) -> Sign {

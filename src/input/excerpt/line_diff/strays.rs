@@ -1,13 +1,20 @@
 //! Finds the changes that a diff states, but that no comparison of its hunks would show.
 
+use super::files::HelmNotice;
 use super::hunks::{Hunk, HunkLine, Sign, Unread};
+
+const NO_LINES: Unread = "the diff does not show its lines";
+
+/// How `helm diff --output simple` lists an object.
+const HELM_SUMMARIES: [&str; 4] =
+    [") to be added.", ") to be changed.", ") to be removed.", ") to change ownership."];
 
 /// A change that is missing from the documents.
 pub struct StrayChange {
     /// Its position in the input.
     pub offset: usize,
     pub reason: Unread,
-    /// An index into the diff's files. A notice belongs to none.
+    /// An index into the diff's files. A notice without a heading belongs to none.
     pub file: Option<usize>,
 }
 
@@ -16,8 +23,11 @@ pub fn notice_reason(line: &str) -> Option<Unread> {
     let starts_with_any = |starts: &[&str]| starts.iter().any(|start| line.starts_with(start));
 
     let is_suppressed = line.contains("diff is empty after suppression");
-    if is_suppressed || starts_with_any(&["Binary files ", "Only in ", "similarity index 100%"]) {
-        return Some("the diff does not show its lines");
+    let is_summary = !line.starts_with([' ', '-', '+'])
+        && HELM_SUMMARIES.iter().any(|ending| line.trim_end().ends_with(ending));
+    let names_only_file = starts_with_any(&["Binary files ", "Only in ", "similarity index 100%"]);
+    if is_suppressed || is_summary || names_only_file {
+        return Some(NO_LINES);
     }
 
     let is_rejected = line.starts_with("The ") && line.contains("\" is invalid");
@@ -25,6 +35,13 @@ pub fn notice_reason(line: &str) -> Option<Unread> {
         return Some("the API server returned an error for it");
     }
     None
+}
+
+pub fn helm_reason(notice: HelmNotice) -> Unread {
+    match notice {
+        HelmNotice::Suppressed => NO_LINES,
+        HelmNotice::Ownership => "the diff shows only that the Helm release takes ownership of the object",
+    }
 }
 
 pub fn strays_in(hunk: &Hunk) -> impl Iterator<Item = StrayChange> {

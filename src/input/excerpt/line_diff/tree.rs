@@ -155,6 +155,13 @@ impl HunkTrees {
     }
 }
 
+/// Nests both sides of a hunk of JSON as they are, without looking for the document's root.
+pub fn json_trees(items: [Vec<Item>; 2]) -> Result<[HunkNode; 2], Unread> {
+    let levels = levels_of(&items)?;
+    let [old, new] = items.map(|items| tree_of(items, &levels, true));
+    Ok([old?, new?])
+}
+
 fn unrooted(sides: [HunkNode; 2]) -> HunkTrees {
     HunkTrees { sides, is_rooted: false, is_json: true, comments: ChangedComments::default() }
 }

@@ -43,6 +43,8 @@ pub struct PropertyTree<'t> {
     pub valueless: Vec<Path>,
     /// Paths whose values are excerpts or placeholders.
     pub partial: Vec<Path>,
+    /// Lists that are printed as hunks, and stay text.
+    pub hunk_paths: Vec<Path>,
     /// Objects of which only the changed keys are printed.
     pub partial_objects: Vec<Path>,
     /// Properties, and the replaced resources that excerpts of them reference.
@@ -65,6 +67,7 @@ impl PropertyTree<'_> {
             self.valueless.into_iter().map(|path| (path, Event::ValueHidden)).collect();
         change.printed.inexact_paths.clone_from(&self.partial);
         change.printed.redacted_paths = self.partial;
+        change.printed.hunk_paths = self.hunk_paths;
         change.printed.gaps.partial_objects.extend(self.partial_objects);
     }
 }
@@ -289,6 +292,7 @@ impl<'t> TreeParser<'t> {
     fn hunks(&mut self, first: &'t str) -> Sides {
         let mut texts = [String::new(), String::new()];
         let mut header = Some(first);
+        let mut has_all_lines = true;
         while let Some(range) = header {
             self.advance();
             if !range.starts_with("@@ -1,") {
@@ -296,7 +300,8 @@ impl<'t> TreeParser<'t> {
             }
             let lengths = self.hunk(&mut texts);
             let stated = range.split(' ').filter_map(|side| side.split_once(',')?.1.parse::<usize>().ok());
-            self.expect(stated.eq(lengths));
+            has_all_lines &= stated.eq(lengths);
+            self.expect(has_all_lines);
             header = self.peek().map(content).filter(|line| line.starts_with("@@ "));
         }
 
@@ -306,7 +311,13 @@ impl<'t> TreeParser<'t> {
         if let [Some(old), Some(new)] = texts.each_ref().map(|text| values::parse_json(text)) {
             return [old, with_unknowns(&new)];
         }
+
         self.mark_partial();
+        let is_in_call = self.keys.iter().skip(1).any(|key| is_function(key));
+        if has_all_lines && !is_in_call {
+            self.tree.hunk_paths.push(self.path());
+        }
+
         let [old, new] = texts.map(|text| text + ELLIPSIS);
         let new = if differs_only_in_unknowns(&old, &new) { Expr::Unknown } else { Expr::Text(new) };
         [Expr::Text(old), new]
