@@ -1,6 +1,6 @@
 //! Relates the exports of the given stacks to the imports of the others.
 
-use super::producers::{Producer, Producers, StackOutput};
+use super::producers::{ChangedExport, Producer, Producers, StackOutput};
 use crate::model::{Plan, Truth};
 use crate::schema::{ExportInUse, ImportName};
 use crate::tools::cloudformation::display::full_forms::Formatter;
@@ -20,7 +20,7 @@ pub fn relate(plan: &mut Plan, own: &[Producer], producers: &Producers, all_impo
         for export in &stack.changed_exports {
             let importers = all_importers.of(stack, &export.output);
             if export.chance < Truth::Yes || importers.is_empty() {
-                plan.problems.push(conditional_warning(&export.output));
+                plan.problems.push(conditional_warning(export));
                 continue;
             }
 
@@ -89,10 +89,14 @@ impl<'p> Importers<'p> {
     }
 }
 
-fn conditional_warning(output: &str) -> Problem {
-    let message = format!(
-        "the update fails if another stack imports output `{output}`: an export in use cannot change"
-    );
+fn conditional_warning(ChangedExport { output, chance, .. }: &ChangedExport) -> Problem {
+    let condition = if *chance == Truth::Yes {
+        format!("another stack imports output `{output}`")
+    } else {
+        format!("output `{output}` changes and another stack imports it")
+    };
+
+    let message = format!("the update fails if {condition}: an export in use cannot change");
     Problem::new(Code::DeploymentRisk, message, None)
         .with_note("Check with `aws cloudformation list-imports --export-name NAME`.")
 }
