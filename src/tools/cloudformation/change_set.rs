@@ -281,10 +281,7 @@ fn add_forcing_path(resource: &mut Transition, target: Record, path: &str) {
         Some("Conditionally") => Truth::Maybe,
         _ => return,
     };
-    match resource.forced_by.last_mut() {
-        Some((last, strongest)) if last == path => *strongest = chance.max(*strongest),
-        _ => resource.forced_by.push((path.to_owned(), chance)),
-    }
+    resource.forced_by.push((path.to_owned(), chance));
 }
 
 fn set_property(side: &mut Definition, name: &str, value: Expr) {

@@ -162,7 +162,7 @@ impl StackEmitter<'_> {
             old_object: resource.old_object(),
             has_unknown_effect: makes_unknown_call(resource),
             settings: Rc::new(resource.old.as_deref().map(disks::settings).unwrap_or_default()),
-            replace_paths: resource.forced_by.iter().map(|(path, _)| replace_path(path, resource)).collect(),
+            replace_paths: replace_paths(resource),
             ..ResourceChange::new(&PROFILE, Section::Planned, resource.id.clone(), r#type)
         }
     }
@@ -286,6 +286,19 @@ fn reasons(resource: &Transition) -> Vec<String> {
     let definite = properties(Truth::Yes);
     let conditional = possible.difference(&definite).map(|name| [CONDITIONAL, name].concat());
     resource.reason.map(str::to_owned).into_iter().chain(conditional).collect()
+}
+
+/// Lists each path once. A change set repeats a property for each source of its change, and each changed part.
+fn replace_paths(resource: &Transition) -> Vec<Path> {
+    let mut seen = BTreeSet::new();
+    let mut paths = Vec::new();
+    for (stated, _) in &resource.forced_by {
+        let path = replace_path(stated, resource);
+        if seen.insert(path.clone()) {
+            paths.push(path);
+        }
+    }
+    paths
 }
 
 fn replace_order(resource: &Transition) -> Option<ReplaceOrder> {
