@@ -1,6 +1,7 @@
 //! Grades the evidence that an object belongs in a slot. Only a cloud identifier proves it; equal values alone do not.
 
 use super::comparison::{SlotComparison, SlotDifference};
+use super::kubernetes::has_same_kubernetes_id;
 use super::lineage::{ParentChoice, Placement};
 use super::location::is_elsewhere;
 use super::objects::{FEW, Object, bare, changed_key, has_other_key, is_index, is_text};
@@ -79,6 +80,12 @@ impl MoveEvidence {
                 evidence.weight += weight;
                 evidence.distinct += if is_distinct(text) { weight } else { 0 };
             }
+        }
+
+        // If the Kubernetes ID is the same, overrule any conflict. A block that holds or repeats the name,
+        // such as `metadata` or a pod template, also has labels and other values that identify nothing.
+        if has_same_kubernetes_id(object, slot) {
+            evidence.is_same_identity = Some(true);
         }
         Some(evidence)
     }

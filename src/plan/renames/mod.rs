@@ -25,6 +25,7 @@ mod blocks;
 mod comparison;
 mod decision;
 mod evidence;
+mod kubernetes;
 mod lineage;
 mod location;
 mod matching;
