@@ -18,6 +18,7 @@ use json_diff::pulumi_value;
 use resource_diff::compare::Differences;
 use resource_diff::decide::{SiteContext, SiteDecision};
 use resource_diff::rules::{EqualityWord, Term, Word};
+use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -332,6 +333,15 @@ impl SlotWalk<'_> {
             return;
         }
 
+        // If a removed block may force replacement, ignore it when the plan shows that it does not. The
+        // service supplies such blocks as defaults, and every replacement lists them as removed.
+        if is_omitted
+            && forcing == Forcing::Maybe
+            && [self.object, self.slot].iter().any(|each| removes_unmarked_block(each, path, &old))
+        {
+            return;
+        }
+
         let mut old = old.texts;
         let is_distinguishing = !old.is_empty() && (!is_unset || path.0.len() > 1);
         let differences = if known_parts_match {
@@ -386,6 +396,22 @@ impl SlotWalk<'_> {
             }
         }
     }
+}
+
+/// Whether a replacement removes a block with these values at `path`, and marks only other paths as forcing.
+fn removes_unmarked_block(replaced: &Object, path: &Path, values: &KnownValue) -> bool {
+    let Object { change, documents, .. } = replaced;
+    let marked = &change.replace_paths;
+    let is_unmarked = !marked.is_empty() && !marked.iter().any(|forced| overlaps(forced, path));
+    if !change.tool.plans_state || !is_unmarked {
+        return false;
+    }
+
+    let (old, new) = (&documents.old, &documents.new);
+    let Some(before) = path.find(old) else { return false };
+    let is_block = Cursor::at(old, before).elements().any(Cursor::is_map);
+    let is_removed = path.find(new).is_none_or(|after| KnownValue::at(new, after) == KnownValue::default());
+    is_block && is_removed && KnownValue::at(old, before) == *values
 }
 
 /// Whether one path is inside the other. Indexes are ignored, as the elements of a set have none.
