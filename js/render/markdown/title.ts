@@ -1,5 +1,6 @@
 // The title of a comment, which states the worst consequence.
 
+import { omissionLabel } from "../../view/captions.js";
 import type { GateView, PlanView, ReportView, RiskView } from "../../view/types.js";
 import { inline } from "./escape.js";
 
@@ -16,7 +17,7 @@ export const totalsText = ({ summary }: PlanView): string => `${summary.subject}
 /** `name` is the user's title, and may be empty. */
 export function titleText(view: ReportView, name: string, gate?: GateView): string {
   const doubts: string[] = [];
-  if (view.kind === "plan" && view.isIncomplete) doubts.push("Incomplete input");
+  if (view.kind === "plan" && view.isIncomplete) doubts.push(omissionLabel(view.summary));
   if (gate?.result === "undecided" && gate.flags !== "") doubts.push("Gate inconclusive");
   const symbol = gate?.result === "failed" ? STOP : ownSymbol(view) || (doubts.length > 0 ? WARNING : "");
   const parts = [inline([name]), ...doubts, headlineOf(view, gate)];

@@ -136,10 +136,13 @@ describe("grouping", () => {
   });
 });
 
-test.each(['"complete": false', '"errored": true'])("a plan with %s is never reassuring", (field) => {
+test.each([
+  ['"complete": false', /partial/],
+  ['"errored": true', /incomplete/i],
+])("a plan with %s is never reassuring", (field, caveat) => {
   for (const resources of [[], [replaced("aws_route.a", "a", "1", "2")]]) {
     const { summary } = planView(review(planOf(resources).replace("{", `{${field}, `)));
-    expect(summary.headline).toMatch(/incomplete/i);
+    expect(summary.headline).toMatch(caveat);
     expect(summary.alerts.map(({ kind }) => kind)).toEqual([expect.stringMatching(/failed|incomplete/)]);
   }
 });

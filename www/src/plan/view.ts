@@ -6,7 +6,7 @@ import { keyed } from "lit/directives/keyed.js";
 import { repeat } from "lit/directives/repeat.js";
 import { groupBy } from "#package/text/collections.js";
 import { capitalize } from "#package/text/strings.js";
-import { isCaveat, TABLES_TITLE } from "#package/view/captions.js";
+import { isCaveat, omissionLabel, TABLES_TITLE } from "#package/view/captions.js";
 import { diagnosticMessage } from "#package/view/diagnostics.js";
 import { CARD_KINDS } from "#package/view/document/types.js";
 import { planAlert } from "#package/view/plan/summary/summary.js";
@@ -62,7 +62,7 @@ function summaryView(plan: PlanController, result: Result & { plan: PlanResult }
     ${showIf(hasRisk, html`<span class="totals">${headline(summary)}.</span>`)}
     ${causes && html`<span class="causes">${causes}.</span>`} ${richText(riskList.assurance)}
   </p>`;
-  return html`<h2 data-risk=${risk.worst}>${showIf(isIncomplete && !isAction, "Incomplete input · ")}${title}</h2>
+  return html`<h2 data-risk=${risk.worst}>${showIf(isIncomplete && !isAction, `${omissionLabel(summary)} · `)}${title}</h2>
     ${note && html`<p class="note" data-severity=${note.severity} data-code=${note.code}>${message(capitalize(diagnosticMessage(note)))}</p>`}
     ${showIf(isAction, riskAlertView(risk))}
     ${atRiskView(plan, riskList)}

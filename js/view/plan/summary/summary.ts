@@ -7,6 +7,7 @@ import {
   hasPlanErrors,
   isAvoidable,
   isDeclared,
+  isPartialPlan,
   modifiesObject,
 } from "../../../model/actions.js";
 import type { PlainPlan, Resource } from "../../../model/report.js";
@@ -44,12 +45,18 @@ export function earlyTotals(report: PlainPlan): string | undefined {
   const totals = resources.some(isDeclared) ? headlineTotals(resources) : actionTotals(resources);
   if (totals.length === 0) return undefined;
 
-  return `${subjectOf(report)}: ${headlineOf(totals, [], { isComplete: isCompletePlan(report), isFragment: false })}`;
+  const completeness = {
+    isComplete: isCompletePlan(report),
+    isPartial: isPartialPlan(report),
+    isFragment: false,
+  };
+  return `${subjectOf(report)}: ${headlineOf(totals, [], completeness)}`;
 }
 
 export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanSummary {
   const changes = report.resources.filter(hasAction);
   const isComplete = isCompletePlan(report);
+  const isPartial = isPartialPlan(report);
   const namesGaps = lacksOnlyNamedParts(report);
   const unread = unreadText(report);
   const caveat = unread.length === 0 && PREDICTION_CAVEAT[report.format];
@@ -61,7 +68,7 @@ export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanS
 
   return {
     subject: subjectOf(report),
-    headline: headlineOf(totals, others, { isComplete, isFragment, namesGaps }),
+    headline: headlineOf(totals, others, { isComplete, isPartial, isFragment, namesGaps }),
     totals,
     dataLoss: dataLossCounts(changes),
     alerts: [
@@ -76,6 +83,7 @@ export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanS
     remarks: riskRemarks(quiet ? withoutUntyped(risks) : risks, options),
     ...(unread.length > 0 && { unread }),
     isFragment,
+    ...(isPartial && { isPartial }),
     ...(quiet && { quiet }),
   };
 }

@@ -100,23 +100,25 @@ export function actionTotals(
 
 interface Completeness {
   isComplete: boolean;
+  isPartial: boolean;
   isFragment: boolean;
   /** Whether the report names every part that was not read. */
   namesGaps?: boolean;
 }
 
-/** An incomplete plan never gets the headline "No changes". A fragment has a note that qualifies its totals. */
+/** Only a complete plan gets the headline "No changes". A fragment has a note that qualifies its totals. */
 export function headlineOf(
   totals: readonly ActionTotal[],
   others: readonly string[],
-  { isComplete, isFragment, namesGaps }: Completeness,
+  { isComplete, isPartial, isFragment, namesGaps }: Completeness,
 ): string {
+  const caveat = isPartial ? " (partial)" : " (incomplete)";
   if (totals.length > 0)
-    return totals.map(({ text }) => text).join(", ") + (isComplete || isFragment ? "" : " (incomplete)");
+    return totals.map(({ text }) => text).join(", ") + (isComplete || isFragment ? "" : caveat);
 
   const changes = others.length === 0 ? "changes" : ["resource changes", ...others].join(", ");
   if (isComplete) return `No ${changes}`;
-  return namesGaps ? `No known ${changes} (incomplete)` : "Incomplete, changes unknown";
+  return isPartial || namesGaps ? `No known ${changes}${caveat}` : "Incomplete, changes unknown";
 }
 
 /** Whether an output differs only in masks, and the tool does not say that it changes. */
