@@ -90,7 +90,7 @@ export class StackCards {
     if (tables.length > 0) yield { card: { ...this.#card("tables", [TABLES_TITLE]), tables }, slots: [] };
 
     const { destructive } = this.stack.outline;
-    const options = { ...this.#options, shownAdvice: new Map<string, string>() };
+    const options = { ...this.#options, shownAdvice: new Map<string, Resource>() };
     for (const [index, group] of this.#groups.entries()) {
       const viewOf = lazy(() => groupView(group, options));
       const isNotable = () => mayNeedHeading(group, options) && needsHeading(viewOf());

@@ -29,7 +29,7 @@ export function sectionRows(
   outline: Outline,
   given: ChangeOptions,
 ): Omit<SectionView, "title" | "stack" | "headline"> {
-  const options = { shownAdvice: new Map<string, string>(), ...given };
+  const options = { shownAdvice: new Map<string, Resource>(), ...given };
   const listed = limitOf("listed", options);
   const shownDeclarations = options.verbose ? declarations : listedDeclarations({ declarations });
 

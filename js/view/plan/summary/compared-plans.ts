@@ -110,7 +110,7 @@ function unconfirmedAlerts(losses: readonly Loss[]): PlanAlert[] {
 
 export function comparedPlansView(plans: ComparedPlans, { verbose, gated }: ViewOptions = {}): PlanView {
   const isComparable = areComparable(plans);
-  const options = { verbose, isReview: true, qualified: true, shownAdvice: new Map<string, string>() };
+  const options = { verbose, isReview: true, qualified: true, shownAdvice: new Map<string, Resource>() };
   const categories = isComparable ? categoriesOf(plans).filter(([, { length }]) => length > 0) : [];
 
   const isComplete = plans.obstacle === null && withFate(plans, "open").length === 0;
