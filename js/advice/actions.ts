@@ -57,8 +57,9 @@ export const ACTIONS = {
     snippets: tool.untaint?.(target, stateAddress),
     mayReplace: true,
   }),
-  Triggered: (_, { tool }) => ({
+  Triggered: (_, { tool, target }) => ({
     text: tool.triggerAdvice ?? "Restore the previous value of the replacement trigger.",
+    more: !target.isExternal && tool.triggerAlternative,
     mayReplace: true,
   }),
 
