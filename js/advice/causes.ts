@@ -2,7 +2,7 @@
 
 import type { EditSource, PlanCauseKind, Situation } from "../generated/types.js";
 import { HCL, valueIn } from "../text/literals.js";
-import { code, codeList } from "../text/phrases.js";
+import { code, codeList, sentences } from "../text/phrases.js";
 import { joined } from "../text/strings.js";
 import type { Templates, Wording } from "./template.js";
 import { clause } from "./values.js";
@@ -13,10 +13,13 @@ function nameOf({ kind, block, name }: EditSource): string {
   return block === "" ? code(name) : `${code(name)} in ${code(block)}`;
 }
 
-/** For the inputs of a local module. If the module's expression changed, editing an input does harm. */
-function ifChanged(sources: readonly EditSource[], remedy: string): Wording {
+export const isModuleInput = (source: EditSource | null): boolean => source?.kind === "argument";
+
+/** For the inputs of a module. If the module's expression changed instead, editing an input does harm. */
+function ifChanged(sources: readonly EditSource[], remedy: string, hasLocalInput: boolean): Wording {
   const inputs = sources.map(nameOf).join(" or ");
-  return { text: `If you changed ${inputs}, ${remedy}. Otherwise undo the edit in the module.` };
+  const alternative = hasLocalInput && "Otherwise undo the edit in the module.";
+  return { text: sentences(`If you changed ${inputs}, ${remedy}.`, alternative) };
 }
 
 function listRemedy(change: PlanCauseKind, list: string): string {
@@ -54,11 +57,11 @@ export const CAUSES = {
     ...(module !== null && { reading: `The \`depends_on\` is inside the external module ${code(module)}.` }),
     text: "Apply the pending changes first with `-target`, and plan again to see whether the values really change.",
   }),
-  ListChanged: ({ change, source, isGuess }) => {
+  ListChanged: ({ change, source, hasLocalInput }) => {
     const more =
       change === "removal" && "Only elements at the end can be removed without changing the others.";
-    if (isGuess && source !== null)
-      return { ...ifChanged([source], clause(listRemedy(change, "that list"))), more };
+    if (source !== null && isModuleInput(source))
+      return { ...ifChanged([source], clause(listRemedy(change, "that list")), hasLocalInput), more };
 
     return { text: `${listRemedy(change, source === null ? "the list" : nameOf(source))}.`, more };
   },
@@ -67,8 +70,8 @@ export const CAUSES = {
   }),
   ModuleRemoved: ({ module }) => ({ text: `Restore ${code(module)} in the configuration.` }),
   SourceChanged: (situation) =>
-    situation.isGuess
-      ? ifChanged(situation.sources, undoOfInput(situation))
+    situation.sources.some(isModuleInput)
+      ? ifChanged(situation.sources, undoOfInput(situation), situation.hasLocalInput)
       : { text: undoOfSource(situation) },
 } satisfies Partial<Templates>;
 

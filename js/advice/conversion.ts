@@ -10,7 +10,6 @@ import { snippetsOf } from "./edit.js";
 import type { AdviceContext, Wording } from "./template.js";
 
 const KEEP_OTHER_TYPES = "Any unchanged resource that uses the result must keep its type.";
-const PIN_MODULE = "If you upgraded the module, pin its previous version.";
 const BUILDER = "the template or function that builds the string";
 
 /** The reading of a type mismatch. Inside a string, more may differ than its rows show. */
@@ -28,7 +27,7 @@ export function converting(conversion: TypeConversion, context: AdviceContext): 
   return {
     reading: DIFFERENCE[inString ?? "onlyTypes"],
     text,
-    more: sentences(more, context.target.isExternal && PIN_MODULE),
+    more,
     snippets: snippet === null ? [] : snippetsOf(snippet, context),
   };
 }

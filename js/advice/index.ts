@@ -8,12 +8,12 @@ import { isDynamic, languageAdvice } from "../tools/pulumi.js";
 import { ACTIONS } from "./actions.js";
 import { CAUSES } from "./causes.js";
 import { DYNAMIC, DYNAMIC_VARIANTS } from "./dynamic.js";
+import { withModulePin } from "./module-upgrade.js";
 import { MOVES } from "./moves.js";
 import { OWNERS } from "./owners.js";
 import { PREVIEWS } from "./previews.js";
 import { REVIEWS } from "./reviews.js";
 import type { AdviceContext, Templates, Wording } from "./template.js";
-import { undoing } from "./undo.js";
 import { VALUES } from "./values.js";
 
 const TEMPLATES: Templates = {
@@ -40,7 +40,7 @@ export function fixOf(advice: Advice, stack: Stack | undefined): Fix {
   const templates = isDynamic(resource.type) ? DYNAMIC_TEMPLATES : TEMPLATES;
   const template = templates[situation.name] as (situation: Situation, context: AdviceContext) => Wording;
   const context = { ...advice, tool, target };
-  const wording = template(situation, context);
+  const wording = withModulePin(template(situation, context), advice);
   const { reading, text, more, steps = [], cost = "", snippets = [], avoids } = wording;
 
   const introduction = sentences(
@@ -72,9 +72,9 @@ export function fixOf(advice: Advice, stack: Stack | undefined): Fix {
 function undoText(advice: Advice, context: AdviceContext): string {
   if (advice.undo === null) return "";
 
-  const { text, cost } = undoing(advice.undo, { ...context, recurring: false }, ({ restore }) => ({
-    text: `${restore}.`,
-  }));
+  const situation = { name: "Edited", edit: advice.undo, cause: null } as const;
+  const wording = VALUES.Edited(situation, { ...context, recurring: false });
+  const { text, cost } = withModulePin(wording, { ...advice, situation });
   return sentences(text, externalModuleText(advice), cost);
 }
 

@@ -3,13 +3,13 @@
 // other resources, so there the old value is only a target, and has no snippet:
 //
 //   random_password.db             Set `length = 16`.
-//   module.app.random_password.db  Undo the edit that changed `length`, so that it is `16` again.
+//   module.app.random_password.db  Restore `length` to `16`. If an edit changed it, undo that edit.
 
 import type { Edit } from "../generated/types.js";
 import type { Prose } from "../model/fix.js";
 import { type Syntax, YAML } from "../text/literals.js";
 import { code, codeList, pathOf } from "../text/phrases.js";
-import { joined } from "../text/strings.js";
+import { capitalize, joined } from "../text/strings.js";
 import {
   type EditPhrases,
   editing,
@@ -22,13 +22,11 @@ import {
 import type { AdviceContext, Wording } from "./template.js";
 
 export function undoing(edit: Edit, context: AdviceContext, prose: (phrases: EditPhrases) => Prose): Wording {
-  const { input, isInUnseenModule } = edit;
-  if (!isInUnseenModule && !input?.isGuess) return editing(edit, context, prose);
+  const isPlaceUnknown = edit.isInUnseenModule || edit.input !== null || context.target.isExternal;
+  if (!isPlaceUnknown) return editing(edit, context, prose);
 
-  const target = targetText(edit, context.tool.syntax ?? YAML);
-  const undo = input
-    ? `${target} (in ${inputName(input)} if you changed that, or else in the module)`
-    : target;
+  const targets = targetsOf(edit, context.tool.syntax ?? YAML);
+  const undo = `${targetText(targets)}. ${conditionalUndo(targets, edit, context)}`;
   return editing({ ...edit, isLiteral: false }, context, (phrases) =>
     prose(assignsNoValue(edit) ? phrases : { ...phrases, set: undo, restore: undo }),
   );
@@ -39,20 +37,33 @@ function assignsNoValue({ properties, mayBeDefault }: Edit): boolean {
   return properties.every(isElement) || (mayBeDefault && properties.every(({ isUnset }) => isUnset));
 }
 
-/** Such as "Undo the edit that changed `length`, so that it is `16` again". */
-function targetText(edit: Edit, syntax: Syntax): string {
-  const targets = targetsOf(edit, syntax);
+/** Such as "Restore `length` to `16`". */
+function targetText(targets: readonly UndoneValue[]): string {
   const changed = targets.filter(({ isAdded }) => !isAdded);
   const added = targets.filter(({ isAdded }) => isAdded);
-  const undo = `Undo the edit that ${joined([...actionOn("changed", changed), ...actionOn("added", added)])}`;
 
+  const clauses: string[] = [];
+  if (changed.length > 0) clauses.push(`restore ${oldValuesText(changed)}`);
+  if (added.length > 0) clauses.push(`leave ${namesOf(added)} unset, as before`);
+  return capitalize(clauses.join(", and "));
+}
+
+function oldValuesText(changed: readonly UndoneValue[]): string {
   const values = changed.flatMap(({ value }) => value ?? []);
   const isInline = values.length === changed.length && values.join().length <= MAX_INLINE_LENGTH;
-  if (values.length === 0 || !isInline) return undo;
+  if (isInline) return joined(changed.map(({ name, value = "" }) => `${code(name)} to ${code(value)}`));
 
-  const pronoun = values.length === 1 ? "it" : "they";
-  const subject = added.length === 0 ? pronoun : codeList(changed.map(({ name }) => name));
-  return `${undo}, so that ${subject} ${values.length === 1 ? "is" : "are"} ${joined(values.map(code))} again`;
+  return `${namesOf(changed)} to ${changed.length === 1 ? "its previous value" : "their previous values"}`;
+}
+
+/** The service or a module upgrade may have changed the values, so an edit is only a condition. */
+function conditionalUndo(targets: readonly UndoneValue[], { input }: Edit, context: AdviceContext): string {
+  const verb = targets.every(({ isAdded }) => isAdded) ? "added" : "changed";
+  const undo = `If an edit ${verb} ${targets.length === 1 ? "it" : "them"}, undo that edit`;
+
+  if (input?.isLocal) return `${undo} (in ${inputName(input)} if you changed that, or else in the module)`;
+  if (input !== null) return `If you changed ${inputName(input)}, undo that edit`;
+  return context.target.isExternal ? "If you changed an input of the module, undo that edit" : undo;
 }
 
 /** A value that an undo restores or removes. */
@@ -78,5 +89,4 @@ function targetsOf({ properties, forcingValues }: Edit, syntax: Syntax): UndoneV
   }));
 }
 
-const actionOn = (verb: string, targets: readonly UndoneValue[]): string[] =>
-  targets.length === 0 ? [] : [`${verb} ${codeList(targets.map(({ name }) => name))}`];
+const namesOf = (targets: readonly UndoneValue[]): string => codeList(targets.map(({ name }) => name));

@@ -85,6 +85,6 @@ export const SHARED_MODULES = [
     before: { ...TWO_CALLS, "module.dev port": null, "web/var.port": "16" },
     edit: { "web/var.port": "32" },
     isText: true,
-    advice: /Undo the edit that changed `triggers_replace`, so that it is `{ port = 16 }` again/,
+    advice: /Restore `triggers_replace` to `{ port = 16 }`\. If an edit changed it/,
   },
 ];

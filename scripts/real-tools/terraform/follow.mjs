@@ -46,10 +46,7 @@ const EDITS = [
         ? { [placeOf(groups)]: value ?? null }
         : undo({}, context),
   ],
-  [
-    "Otherwise undo the edit in the module|if you changed that, or else in the module|Undo the edit that",
-    undo,
-  ],
+  ["Otherwise undo the edit in the module|If an edit \\w+ \\w+, undo that edit", undo],
   [
     `Set ${PLACE} back to \`(?<value>.+?)\``,
     ({ value, ...groups }) => ({ [placeOf(groups)]: value ?? null }),

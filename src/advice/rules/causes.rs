@@ -81,8 +81,8 @@ fn changed_list(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
     }
 
     let source = cause.sources.first().cloned();
-    let is_guess = may_be_edited_in_module(subject, cause, source.as_slice());
-    Some(subject.advice(Situation::ListChanged { change: cause.kind, source, is_guess }))
+    let has_local_input = may_be_edited_in_module(subject, cause, source.as_slice());
+    Some(subject.advice(Situation::ListChanged { change: cause.kind, source, has_local_input }))
 }
 
 /// Whether a source is the input of a local module. The edit may then be inside that module instead.
@@ -135,12 +135,12 @@ fn changed_source(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
             .iter()
             .all(|source| examined(subject, cause).any(|each| is_written_in(each.change, source, new)))
     });
-    let is_guess = may_be_edited_in_module(subject, cause, &sources);
+    let has_local_input = may_be_edited_in_module(subject, cause, &sources);
     let is_spurious =
         forced(cause).flat_map(|id| subject.plan.causal_attributes(id)).all(CausalAttribute::is_spurious);
     Some(
         subject
-            .advice(Situation::SourceChanged { sources, value, words, has_words, restored, is_guess })
+            .advice(Situation::SourceChanged { sources, value, words, has_words, restored, has_local_input })
             .recommended_if(is_spurious),
     )
 }

@@ -34,11 +34,7 @@ struct TracedEdit<'e> {
 impl<'e> TracedEdit<'e> {
     fn new(stack: &StackChanges, changed: &ChangedValues, edit: &'e OwnEdit) -> TracedEdit<'e> {
         let candidates = Candidates::new(stack.plan, stack.change(edit.resource), edit);
-        let mut traced = candidates.as_ref().map(|candidates| changed.trace(candidates)).unwrap_or_default();
-        if let Some(written) = &stack.change(edit.resource).written {
-            traced.is_probable |=
-                traced.sources.iter().any(|source| written.is_input_of_local_module(source));
-        }
+        let traced = candidates.as_ref().map(|candidates| changed.trace(candidates)).unwrap_or_default();
 
         let reach = match traced.sources.first() {
             Some(source) if source.kind == EditSourceKind::Argument => Reach::Module,

@@ -82,14 +82,11 @@ describe("a traced value", () => {
     expect(causesOf(plan)).toMatchObject([{ kind: "value", sources: ["module.a label"], probable: true }]);
   });
 
-  test.each([
-    { source: "./app", probable: true },
-    { source: "acme/app/acme", probable: false },
-  ])("is only probable for an input if the user can edit the module: $source", ({ source, probable }) => {
+  test.each(["./app", "acme/app/acme"])("is only probable for an input of %s", (source) => {
     const plan = modulePlan([named("module.a.t.r", "old", "new")], {
       calls: { a: { ...naming(literal("new")), source } },
     });
-    expect(causesOf(plan)).toMatchObject([{ sources: ["module.a title"], probable }]);
+    expect(causesOf(plan)).toMatchObject([{ sources: ["module.a title"], probable: true }]);
   });
 
   test("ignores inputs that the caller does not set, and switches", () => {
