@@ -180,8 +180,8 @@ class Planner {
     const candidates = candidatesOf(here, "flag");
     for (const { rule, terms, isPartial } of candidates) {
       if (isPartial) this.#omit(rule, terms, "has no effect");
-      // If a keyed element's key changes, the core takes the flags of the whole element. Generated code still
-      // applies the flag on a member, so report that difference.
+      // If `unique` or `stable` is on a member of a keyed element, note in the header that generated code
+      // also applies it when the element's key changes. The core then uses only the element's own flags.
       else if (isInKeyedElement && rule.steps.some(isKey))
         this.#omit(rule, terms, "also applies if the element's key changes");
     }

@@ -149,7 +149,7 @@ export function aliasReport(report: PlainReport): PlainReport {
     return aliasComparison(report);
   }
   for (const resource of withOthers(report)) {
-    // A live resource has its aliases already.
+    // Skip a resource that already has its aliases, as those of a lazy report do.
     if ("raw" in resource) continue;
     aliasResource(resource);
     aliasFindings([...resource.findings, ...resource.groups]);

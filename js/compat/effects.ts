@@ -66,8 +66,8 @@ function updateEffect(key: Difference, { conclusion, coverage, keys }: KeyFacts)
   if (keys.conditional.has(key) || keys.unmatched.has(key) || (!isDefinite && lacksFacts))
     return isUncomparable(key) ? possible("update-or-replace") : definite("update-or-replace");
 
-  // The findings do not say which values an inferred type treats as equal. Under such a type, the update is
-  // only possible, unless the key really changes or is a cause of the verdict.
+  // If the type is inferred, its provider may treat the two values as equal, which no finding records. So
+  // call the update possible, unless the key really changes or the verdict names it as a cause.
   const mayBeEqual = inferred && diagnosisOf(key).reallyChanges !== "yes" && !keys.causes.has(key);
   if (isUncomparable(key) || mayBeEqual) return possible("update");
   return definite(isDefinite ? "update" : "likely-update");

@@ -154,8 +154,8 @@ fn add_evidence(
         return;
     };
 
-    // For an edit of a list, count only the origins with a value or a constant. An argument that only passes
-    // on another resource's attribute cannot hold the list.
+    // If a list was edited and only one origin can hold a list, blame that origin. An argument that only
+    // passes on another resource's attribute cannot hold it, and has neither `value` nor `constant`.
     let holders = origins.iter().filter(|origin| origin.value.is_some() || origin.constant.is_some());
     let is_only_list_holder = edit_of == EditOf::List && holders.count() == 1;
     let is_only_origin = origins.len() == 1;

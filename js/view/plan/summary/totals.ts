@@ -48,7 +48,11 @@ export const arePast = (resources: readonly Resource[]): boolean =>
   resources.some(isPast) &&
   resources.filter(hasAction).every((each) => happensTo(each).certainty !== "definite");
 
-/** The totals of a headline. They count a template's revision once, and leave out what any deployment may change unless that is all. */
+/**
+ * The totals of a headline. In a template, a new revision counts once, instead of as a creation and a
+ * deletion. A resource that only follows a value that the cloud updates, such as the latest image, counts
+ * only if nothing else changes.
+ */
 export function headlineTotals(resources: readonly Resource[]): ActionTotal[] {
   const edited = resources.filter((resource) => !onlyFollowsLatest(resource));
   const counted = edited.some(hasAction) ? edited : resources;

@@ -332,7 +332,8 @@ impl<'t> DiffReader<'_, 't> {
         }
     }
 
-    /// Returns the current stack, which has differences.
+    /// Marks the current stack as changed, counts it once, and returns it. If there is none, or the text has
+    /// called it unchanged, this first begins a stack without a name.
     fn changed_stack(&mut self, span: Span) -> &mut PrintedStack<'t> {
         if matches!(self.run.stage, StackStage::Outside | StackStage::Unchanged) {
             self.begin_stack(None, span);

@@ -82,8 +82,8 @@ fn may_be_word_wrapped(text: &str, width: usize, is_full: &dyn Fn(&str) -> bool)
         }
     }
 
-    // The longest line is full by definition, so it does not prove a terminal. If it is the only full line
-    // and breaks inside a string, assume word wrapping, unless the width is a usual one, such as 80 or 120.
+    // If only one line fills the width, and it breaks inside a string, assume word wrapping: any text has a
+    // longest line, so one is no evidence of a terminal. A round width, such as 80 or 120, is such evidence.
     full_breaks == 1
         && breaks_word_in_string
         && !width.is_multiple_of(10)
