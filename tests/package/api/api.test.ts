@@ -545,7 +545,7 @@ describe("reports", () => {
     expect(whyreplace.reviewExports(old, now)).toMatchObject({ format: "refused", resources: [] });
   });
 
-  test("of two plans cover each plan and their comparison", () => {
+  test("of compare() refuse two plans, and point to comparePlans()", () => {
     const plan = JSON.stringify({ format_version: "1.2", resource_changes: [] });
     expect(whyreplace.compare(plan, plan)).toMatchObject({
       format: "refused",
