@@ -115,7 +115,8 @@ impl DiffReasons {
             && self.replaces.iter().any(|name| self.engine_reason(name).is_some() && inputs.has(name))
     }
 
-    /// Decides which old values come from the state.
+    /// Decides which old values come from the state, so that a report shows what the provider compared. A
+    /// detailed diff states that in `inputDiff`. Without one, it is inferred from the values.
     pub fn set_baseline(
         &self,
         builder: &mut PlanBuilder,
