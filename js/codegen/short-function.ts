@@ -30,6 +30,8 @@ export interface ShortFunction {
 const IN_PYTHON = `
 # Keep your diff, and make this its first line: $CALL
 # olds then has the inputs' form. Check each condition on an old value.
+# If update compares olds with news, add there: compared = normalize_state(olds, news)
+# Use that only to compare. Keep olds for requests, which need the service's spelling.
 def normalize_state(olds: dict[str, Any], news: dict[str, Any]) -> dict[str, Any]:
     """Return the state, with its values in the form of the new inputs."""
     converters: dict[str, Any] = $TABLE
@@ -47,6 +49,8 @@ def normalize_state(olds: dict[str, Any], news: dict[str, Any]) -> dict[str, Any
 const IN_TYPESCRIPT = `
 // Keep your diff, and make this its first line: $CALL
 // olds then has the inputs' form. Check each condition on an old value.
+// If update compares olds with news, add there: const compared = normalizeState(olds, news);
+// Use that only to compare. Keep olds for requests, which need the service's spelling.
 /** Return the state, with its values in the form of the new inputs. */
 export function normalizeState<State extends object>(olds: State, news: object): State {
   const converters: Record<string, (value: unknown) => unknown> = $TABLE;
