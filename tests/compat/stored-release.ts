@@ -5,10 +5,10 @@ import { api, cli, fixture, lostFields, missingNames, publicNames } from "./supp
 
 /** Advice, evidence and assessments may be corrected, and rows regrouped, so they may also disappear. */
 const JUDGMENTS =
-  /\.(fixes|fix|diagnostics|notes|evidence|suggestion|atStake|because|reasons|securityChanges|withRules|sources|rows|successorRows)$/;
+  /\.(fixes|fix|fix\.(edits|unavoidable|remaining)|diagnostics|notes|evidence|suggestion|atStake|because|reasons|securityChanges|withRules|sources|rows|successorRows)$/;
 
-/** The name of a saved report, the arguments that produced it, a text that it shows, and any withdrawn advice. */
-type StoredReport = [name: string, args: string, shown: string, withdrawn?: string[]];
+/** The name of a saved report, the arguments that produced it, and a text that it shows. */
+type StoredReport = [name: string, args: string, shown: string];
 
 const COMMON_REPORTS: StoredReport[] = [
   ["stacks", "@stacks", "staging/db"],
@@ -38,11 +38,11 @@ export function testStoredRelease(release: string, inputs: string, reports: Stor
     expect(missingNames(saved("surface")[kind], current)).toEqual([]),
   );
 
-  describe.each([...COMMON_REPORTS, ...reports])("the %s report", (name, args, shown, withdrawn = []) => {
+  describe.each([...COMMON_REPORTS, ...reports])("the %s report", (name, args, shown) => {
     const report = saved(`${name}-report`);
 
     test("keeps its --json fields", () => {
-      expect(lostFields(report, currentReport(inputs, args), JUDGMENTS)).toEqual(withdrawn);
+      expect(lostFields(report, currentReport(inputs, args), JUDGMENTS)).toEqual([]);
     });
 
     test("opens in every output", () => {

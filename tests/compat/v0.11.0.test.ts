@@ -11,7 +11,6 @@ test("the objects of a line diff keep their names and actions", () => {
 });
 
 testStoredRelease("0.11.0", "0.11.0", [
-  // Beside other objects, a selector gets a sentence instead of an edit, which could disconnect a Service.
-  ["objects", "%objects.diff", "hoist", [".objects.0.report.conclusion.fix.edits.0"]],
+  ["objects", "%objects.diff", "hoist"],
   ["reading", "%reading.diff", "annotations"],
 ]);
