@@ -8,9 +8,9 @@ const hosts = await Hosts.open();
 
 const DOCUMENTS = { old: { replicas: "6" }, new: { replicas: 6 }, rules: { "*": { replicas: "immutable" } } };
 
-async function playground(attributes: string, documents: object = DOCUMENTS) {
+async function playground(attributes: string, documents: object = DOCUMENTS, width = 688) {
   const element = slotted({ ...documents }, `compact ${attributes}`);
-  const host = await hosts.show({ body: `<main style="width: 688px">${element}</main>` });
+  const host = await hosts.show({ body: `<main style="width: ${width}px">${element}</main>` });
   await host.title().waitFor();
   return host.page;
 }
@@ -34,4 +34,22 @@ test("offers the type field with the other options", async () => {
 
   await page.locator("#options").click();
   await page.locator("#type").waitFor();
+});
+
+const LONG_KEY = "minimum_number_of_replicas_in_each_availability_zone";
+
+test.each([
+  { width: 724, key: "replicas", attributes: "" },
+  { width: 760, key: "replicas", attributes: "" },
+  { width: 760, key: "replicas", attributes: "readonly" },
+  { width: 760, key: LONG_KEY, attributes: "" },
+  { width: 860, key: LONG_KEY, attributes: "readonly" },
+])("at $width px, the diagnosis of $key takes one line $attributes", async ({ width, key, attributes }) => {
+  const documents = { old: { [key]: "6" }, new: { [key]: 6 }, rules: { "*": { [key]: "immutable" } } };
+  const page = await playground(attributes, documents, width);
+
+  const diagnosis = await page.locator("tbody.row .class").boundingBox();
+  const overflow = await page.locator(".differences").evaluate((each) => each.scrollWidth - each.clientWidth);
+  expect(diagnosis?.height).toBeLessThan(30);
+  expect(overflow).toBe(0);
 });
