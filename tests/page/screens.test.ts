@@ -125,6 +125,31 @@ test("after a paste, both editors show the first difference", async () => {
   await expect.poll(inView).toEqual([true, true]);
 });
 
+test.each([
+  { width: 1440, changed: 20 },
+  { width: 1440, changed: 39 },
+  { width: 390, changed: 20 },
+  { width: 390, changed: 39 },
+])("at $width px, the editors scroll to key $changed of 40 by whole lines", async ({ width, changed }) => {
+  await page.setViewportSize({ width, height: 1000 });
+  const keys = Object.fromEntries(Array.from({ length: 40 }, (_, at) => [`key${at}`, at]));
+  for (const side of ["old", "new"] as const) {
+    await shown.field(side).click();
+    await shown.paste(json({ ...keys, [`key${changed}`]: side }));
+  }
+
+  const startsAtLine = () =>
+    page.locator(".panes .cm-scroller").evaluateAll((scrollers) =>
+      scrollers.map((scroller) => {
+        const { top } = scroller.getBoundingClientRect();
+        const isAtTop = (line: Element) => Math.abs(line.getBoundingClientRect().top - top) < 1.5;
+        return [...scroller.querySelectorAll(".cm-line")].slice(1).some(isAtTop);
+      }),
+    );
+  await expect.poll(() => page.locator(".marked", { hasText: `key${changed}` }).count()).toBe(2);
+  await expect.poll(startsAtLine).toEqual([true, true]);
+});
+
 test("list elements are matched by key", async () => {
   const [web, ssh] = [
     { name: "web", port: 443, cidr: "0.0.0.0/0" },
