@@ -11,10 +11,24 @@ import { costsView, remediesOf, toneOf } from "./forecast.js";
 const REPLACES_DIFF =
   "This replaces your `diff`. Carry over every key that forces a replacement, each condition, and `deleteBeforeReplace`.";
 
-export const moduleWarning = (): View =>
-  html`<div class="forecast">
-    <p class="warning change"><b>${richText(fromMarkup(REPLACES_DIFF))}</b></p>
+const CREATES_FIRST =
+  "A replacement creates the new resource first, so set `deleteBeforeReplace` if its name must be unique.";
+
+const ERASES_OUTPUTS =
+  "If the service returns a value only once, such as an API key, `update` and `read` must copy it from the old state, or it is lost.";
+
+/** The one warning above the whole module. */
+export function moduleWarning(forecast: Forecast | undefined): View {
+  const risks: string[] = [];
+  if (forecast?.createsFirst) risks.push(CREATES_FIRST);
+  if (forecast?.hasOutputs) risks.push(ERASES_OUTPUTS);
+
+  return html`<div class="forecast">
+    <p class="warning change">
+      <b>${richText(fromMarkup(REPLACES_DIFF))}</b> ${richText(fromMarkup(risks.join(" ")))}
+    </p>
   </div>`;
+}
 
 /** `normalizable` has the paths of the rows that offer "Normalize". */
 export function shortFunctionView(
