@@ -1,4 +1,4 @@
-// Checks the bytes that the page transfers, and the unpacked package, against the ceilings in sizes.json.
+// Checks the page and its index.html as served, and the unpacked package, against the ceilings in sizes.json.
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,7 +11,11 @@ await runAsScript(import.meta.url, checkSizes);
 /** Prints the sizes, and throws if one exceeds its ceiling. */
 export function checkSizes() {
   requireReleaseBuild();
-  const { page: ceiling, unpackedPackage } = JSON.parse(readFileSync(join(root, "sizes.json"), "utf8"));
+  const {
+    page: ceiling,
+    indexHtml,
+    unpackedPackage,
+  } = JSON.parse(readFileSync(join(root, "sizes.json"), "utf8"));
   const files = pageFiles().filter((file) => !file.endsWith(".br"));
   const size = files.reduce(
     (total, file) => total + readFileSync(existsSync(`${file}.br`) ? `${file}.br` : file).length,
@@ -20,9 +24,20 @@ export function checkSizes() {
   console.log(`the page: ${kilobytes(size)} as served, at most ${kilobytes(ceiling)}`);
   console.log(`from a server with gzip but no Brotli: ${kilobytes(sizeOf(files))}`);
   if (size > ceiling) throw new Error("the page exceeds the ceiling in sizes.json");
+  checkIndexHtml(indexHtml);
   const unpacked = unpackedSize();
   console.log(`unpacked package: ${kilobytes(unpacked)}, at most ${kilobytes(unpackedPackage)}`);
   if (unpacked > unpackedPackage) throw new Error("the package exceeds the ceiling in sizes.json");
+}
+
+/**
+ * The first verdict waits for this file alone, so it has its own ceiling.
+ * @param {number} ceiling
+ */
+function checkIndexHtml(ceiling) {
+  const size = readFileSync(join(pageFolder, "index.html.br")).length;
+  console.log(`index.html: ${kilobytes(size)} as served, at most ${kilobytes(ceiling)}`);
+  if (size > ceiling) throw new Error("index.html exceeds the ceiling in sizes.json");
 }
 
 /** @returns {number} */
