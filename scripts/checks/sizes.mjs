@@ -1,43 +1,45 @@
-// Checks the page and its index.html as served, and the unpacked package, against the ceilings in sizes.json.
+// Checks the sizes of the page and the package against the ceilings in sizes.json.
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { pageFolder, requireReleaseBuild } from "../build/built.mjs";
 import { npm, output, root, runAsScript } from "../process.mjs";
+import { diffBundleSize, diffModuleSize } from "./diff-sizes.mjs";
 
 await runAsScript(import.meta.url, checkSizes);
 
 /** Prints the sizes, and throws if one exceeds its ceiling. */
-export function checkSizes() {
+export async function checkSizes() {
   requireReleaseBuild();
-  const {
-    page: ceiling,
-    indexHtml,
-    unpackedPackage,
-  } = JSON.parse(readFileSync(join(root, "sizes.json"), "utf8"));
+  const ceilings = JSON.parse(readFileSync(join(root, "sizes.json"), "utf8"));
   const files = pageFiles().filter((file) => !file.endsWith(".br"));
   const size = files.reduce(
     (total, file) => total + readFileSync(existsSync(`${file}.br`) ? `${file}.br` : file).length,
     0,
   );
-  console.log(`the page: ${kilobytes(size)} as served, at most ${kilobytes(ceiling)}`);
+  checkSize("the page as served", size, ceilings.page);
   console.log(`from a server with gzip but no Brotli: ${kilobytes(sizeOf(files))}`);
-  if (size > ceiling) throw new Error("the page exceeds the ceiling in sizes.json");
-  checkIndexHtml(indexHtml);
-  const unpacked = unpackedSize();
-  console.log(`unpacked package: ${kilobytes(unpacked)}, at most ${kilobytes(unpackedPackage)}`);
-  if (unpacked > unpackedPackage) throw new Error("the package exceeds the ceiling in sizes.json");
+
+  // The first verdict waits for this file alone, so it has its own ceiling.
+  checkSize(
+    "index.html as served",
+    readFileSync(join(pageFolder, "index.html.br")).length,
+    ceilings.indexHtml,
+  );
+  checkSize("diff.wasm with gzip", diffModuleSize(), ceilings.diffModule);
+  checkSize("a bundle of whyreplace/diff with gzip", await diffBundleSize(), ceilings.diffBundle);
+  checkSize("the unpacked package", unpackedSize(), ceilings.unpackedPackage);
 }
 
 /**
- * The first verdict waits for this file alone, so it has its own ceiling.
+ * @param {string} name
+ * @param {number} size
  * @param {number} ceiling
  */
-function checkIndexHtml(ceiling) {
-  const size = readFileSync(join(pageFolder, "index.html.br")).length;
-  console.log(`index.html: ${kilobytes(size)} as served, at most ${kilobytes(ceiling)}`);
-  if (size > ceiling) throw new Error("index.html exceeds the ceiling in sizes.json");
+function checkSize(name, size, ceiling) {
+  console.log(`${name}: ${kilobytes(size)}, at most ${kilobytes(ceiling)}`);
+  if (size > ceiling) throw new Error(`${name} exceeds the ceiling in sizes.json`);
 }
 
 /** @returns {number} */
