@@ -200,7 +200,7 @@ export class ComparisonHandle {
 export function __wbg_reset_state(): void;
 
 /**
- * The bytes of that memory that are in use. `js/bridge/handle.ts` measures each comparison with it.
+ * The bytes of the memory that are in use. `js/bridge/handle.ts` measures each comparison with it.
  */
 export function allocatedBytes(): number;
 
@@ -255,8 +255,7 @@ export function mergeRules(rules: number, others: Uint32Array | number[], types?
 export function readRules(texts: Uint32Array | number[], format?: string | null): any;
 
 /**
- * Resizes the buffer at `pointer`, or allocates one for 0, and returns its new address. If allocation fails,
- * returns 0 and frees all pending buffers.
+ * See [`buffers::resize`].
  */
 export function resizeBuffer(pointer: number, length: number): number;
 
