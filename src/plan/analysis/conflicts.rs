@@ -186,7 +186,7 @@ impl ReviewedPlan {
         }
     }
 
-    fn hides_attribute(&self, index: ChangeId, name: &str) -> bool {
+    pub fn hides_attribute(&self, index: ChangeId, name: &str) -> bool {
         let path = Path(vec![Step::Key(name.to_owned())]);
         self.changes()[index].has_elided_values()
             && self.documents(index).is_some_and(|documents| documents.old_side().at(&path) == Seen::Hidden)

@@ -44,7 +44,11 @@ impl ReviewedPlan {
             let is_attribute = difference.path.0.len() == 1;
             let is_incomparable = match difference.kind {
                 ChangeKind::Add => is_excerpt,
-                ChangeKind::Delete => is_excerpt || old.r#type != new.r#type,
+                ChangeKind::Delete => {
+                    is_excerpt
+                        || old.r#type != new.r#type
+                        || self.hides_attribute(successor, &difference.path.first_name())
+                }
                 _ => false,
             };
             !(is_attribute && is_incomparable)
