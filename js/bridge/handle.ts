@@ -8,7 +8,7 @@ import type { FindingDetail, UnlistedKeys, UnlistedKind } from "../generated/typ
 import type { ComparisonHandle } from "../wasm/whyreplace.js";
 import { checkedInteger } from "./arguments.js";
 import type { OptionDocuments } from "./documents.js";
-import { allocatedBytes, call, optionBuffers, runtime } from "./module.js";
+import { allocatedBytes, optionBuffers, runtime } from "./module.js";
 import { checkUnlistedKind } from "./options.js";
 import type { PairReportRow, PlanRow } from "./rows.js";
 
@@ -55,7 +55,7 @@ export class Handle {
 
   use<Result>(run: (held: ComparisonHandle) => Result): Result {
     const held = this.#restore();
-    const result = this.#metered(() => call(() => run(held)));
+    const result = this.#metered(() => runtime.call(() => run(held)));
     this.#evictOthers();
     return result;
   }
@@ -142,7 +142,7 @@ export class Handle {
 
   /** Reevaluates the same documents with other options. */
   decide(options: OptionDocuments): Handle {
-    const decided = (held: ComparisonHandle) => call(() => held.decide(...optionBuffers(options)));
+    const decided = (held: ComparisonHandle) => runtime.call(() => held.decide(...optionBuffers(options)));
     return this.#derived(this.use(decided), () => this.#withCopy(decided));
   }
 
@@ -179,7 +179,7 @@ export class Handle {
   /** Returns the same plan with the secrets of `other` masked too, or undefined if that would change nothing. */
   withSecretsOf(other: Handle): Handle | undefined {
     const masked = (own: ComparisonHandle, foreign: ComparisonHandle) =>
-      call(() => own.withSecretsOf(foreign));
+      runtime.call(() => own.withSecretsOf(foreign));
     // Only short plans are evictable, so restoring the second never evicts the first.
     const [own, foreign] = [this.#restore(), other.#restore()];
 

@@ -32,8 +32,10 @@ const textOf = (piece: Piece): string => (typeof piece === "string" ? piece : pi
 
 export const widthOf = (line: Line): number => line.reduce((width, piece) => width + textOf(piece).length, 0);
 
+const isBlank = (line: Line): boolean => line.every((piece) => textOf(piece) === "");
+
 export const indent = (lines: readonly Line[], depth: number): Line[] =>
-  lines.map((line) => (widthOf(line) === 0 ? [] : [" ".repeat(depth), ...line]));
+  lines.map((line) => (isBlank(line) ? [] : [" ".repeat(depth), ...line]));
 
 /** Separates the blocks that are not empty with blank lines. */
 export const paragraphs = (blocks: readonly (readonly Line[])[]): Line[] =>
@@ -50,10 +52,16 @@ export function wrap(line: Line, columns: number, hanging: Piece = "  "): Line[]
   if (widthOf(line) <= columns) return [line];
   const [first = [], ...rest] = wordsOf(line);
   const lines = [first];
+  let width = widthOf(first);
   for (const word of rest) {
-    const current = lines.at(-1) ?? [];
-    if (widthOf(current) + 1 + widthOf(word) > columns) lines.push([hanging, ...word]);
-    else current.push(" ", ...word);
+    const wordWidth = widthOf(word);
+    if (width + 1 + wordWidth > columns) {
+      lines.push([hanging, ...word]);
+      width = textOf(hanging).length + wordWidth;
+    } else {
+      lines.at(-1)?.push(" ", ...word);
+      width += 1 + wordWidth;
+    }
   }
   return lines;
 }
