@@ -8,7 +8,7 @@ import { cpuTime, minimums, printPair } from "./paired.mjs";
 
 /** @typedef {import("./paired.mjs").Build} Build */
 /** @typedef {{ old: object, now: object, type: string }} StackResource */
-/** @typedef {(resource: { name: string, desiredCount: number, tags: Record<string, string> }) => void} Edit */
+/** @typedef {(resource: { name: string, desiredCount: number, tags: { costCenter?: string } }) => void} Edit */
 
 export const STACK_ROW = "stack of 2,000 objects, 80 types, rules for 200, 5 % changed";
 

@@ -1,7 +1,7 @@
 //! Refuses a decision that probably rests on a mistake in valid rules.
 
 use super::error::{DiffError, DiffInput};
-use super::rule_set::CompiledRules;
+use super::rule_set::EntryRules;
 use crate::decide::{DecidedSites, SiteContext, SiteDecision};
 use crate::kinds::{Action, Classification, OldIs, SettledBy};
 use crate::mistakes::{RuleUsage, missing_reference_key, misspelled_rules};
@@ -10,7 +10,7 @@ use json_diff::diagnostic::{Code, Problem};
 use json_diff::diff::{PairId, Side};
 
 /// Finds a rule that hides a replacement, or that forces one because it does not fit its values.
-pub fn rule_mistake(sites: &DecidedSites, rules: &CompiledRules) -> Option<Problem> {
+pub fn rule_mistake(sites: &DecidedSites, rules: &EntryRules) -> Option<Problem> {
     hidden_replacement(sites, rules)
         .or_else(|| unreadable_reference(sites))
         .or_else(|| unordered_values(sites))
@@ -50,7 +50,7 @@ pub fn check_secrets(sites: &DecidedSites) -> Result<(), DiffError> {
 }
 
 /// Finds a misspelled rule for a key that is updated in place. A key that forces replacement anyway hides none.
-fn hidden_replacement(sites: &DecidedSites, rules: &CompiledRules) -> Option<Problem> {
+fn hidden_replacement(sites: &DecidedSites, rules: &EntryRules) -> Option<Problem> {
     let is_update = |decision: SiteDecision| decision.has_effect() && !decision.forces_replace();
     if !sites.decisions.iter().copied().any(is_update) {
         return None;

@@ -18,17 +18,17 @@ pub struct RuleSet {
     document: Document,
     table: RuleTable,
     /// The rules of each entry that a call has used.
-    compiled: RefCell<IndexMap<String, Rc<CompiledRules>>>,
+    compiled: RefCell<IndexMap<String, Rc<EntryRules>>>,
 }
 
 /// The rules for one resource type, with those for `*`.
 #[derive(Debug)]
-pub struct CompiledRules {
+pub struct EntryRules {
     pub rules: Rc<Rules>,
     spelling_index: OnceCell<SpellingIndex>,
 }
 
-impl CompiledRules {
+impl EntryRules {
     /// Building the index costs more than a comparison, so it is kept.
     pub fn spelling_index(&self) -> &SpellingIndex {
         self.spelling_index.get_or_init(|| SpellingIndex::new(self.rules.rules()))
@@ -54,7 +54,7 @@ impl RuleSet {
         }
     }
 
-    pub(super) fn of_type(&self, resource_type: Option<&str>) -> Result<Rc<CompiledRules>, DiffError> {
+    pub(super) fn of_type(&self, resource_type: Option<&str>) -> Result<Rc<EntryRules>, DiffError> {
         let entry = self.entry_for(resource_type)?;
         let mut compiled = self.compiled.borrow_mut();
         if let Some(rules) = compiled.get(entry) {
@@ -62,7 +62,7 @@ impl RuleSet {
         }
 
         let (rules, _) = compile(&self.table, Some(entry));
-        let rules = Rc::new(CompiledRules { rules: Rc::new(rules), spelling_index: OnceCell::new() });
+        let rules = Rc::new(EntryRules { rules: Rc::new(rules), spelling_index: OnceCell::new() });
         compiled.insert(entry.to_owned(), Rc::clone(&rules));
         Ok(rules)
     }
