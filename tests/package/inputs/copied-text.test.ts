@@ -220,3 +220,10 @@ describe("pull request comments", () => {
     expect(outcome(log)).toEqual(outcome(text));
   });
 });
+
+test.each(["a", "é"])("a wrapped line that starts with a byte order mark keeps its last %s", (letter) => {
+  const address = letter.repeat(200);
+  const json = JSON.stringify([{ address, old: { size: 1 }, new: { size: 2 } }]);
+  const { resources } = review(`\ufeff${wrapped(json, 80)}`);
+  expect(resources.map((resource) => resource.address)).toEqual([address]);
+});

@@ -42,7 +42,7 @@ pub fn edits(text: &str) -> Vec<TextEdit> {
             && let Some(&(next_start, next)) = lines.peek()
             && continues(first, next, &nesting)
         {
-            edits.push((start + content(line).len()..next_start, ""));
+            edits.push((start + without_ending(line).len()..next_start, ""));
             nesting.add(next);
             (start, line) = lines.next().unwrap_or_default();
         }
@@ -132,7 +132,11 @@ fn terminal_width(text: &str) -> Option<usize> {
 }
 
 fn content(line: &str) -> &str {
-    line.trim_end_matches(['\r', '\n']).trim_start_matches('\u{feff}')
+    without_ending(line).trim_start_matches('\u{feff}')
+}
+
+fn without_ending(line: &str) -> &str {
+    line.trim_end_matches(['\r', '\n'])
 }
 
 fn is_indented(line: &str) -> bool {
