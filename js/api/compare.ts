@@ -17,7 +17,10 @@ import { comparisonOf } from "../lazy/reports.js";
 import type { JsonInput, Options } from "../model/options.js";
 import type { Comparison } from "../model/report.js";
 
-/** Pulumi's signature key and its sentinels for unknown values (crates/json-diff/src/pulumi_value.rs). Such a value may differ from itself. */
+/**
+ * Pulumi's signature key and its sentinels for unknown values (crates/json-diff/src/pulumi_value.rs). Such a
+ * value may differ from itself.
+ */
 const WIRE_VALUE = /4dabf18193072939|1c4a061d-|3eeb2bf0-|04da6b54-|6a19a0b0-|030794c1-|e48ece36-|dd056dcd-/;
 
 /** The options that affect the result for identical objects only as {@link shapeOf} records. */

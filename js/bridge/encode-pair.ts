@@ -13,7 +13,10 @@ export interface EncodedPair {
   oldData: Readonly<Record<string, unknown>> | undefined;
 }
 
-/** Serializes both documents. Plain data takes the faster `JSON.stringify`, and only once if both sides are the same. */
+/**
+ * Serializes both documents. Plain data takes the faster `JSON.stringify`, and only once if both sides are
+ * the same.
+ */
 export function encodePair(
   old: unknown,
   now: unknown,

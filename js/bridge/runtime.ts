@@ -112,7 +112,8 @@ export class Runtime<Module extends Bindings> {
   /** Copies a document into the module. The call that takes it frees it. */
   buffer(input: EncodedDocument): Pointer {
     if (typeof input !== "string") return this.#ofBytes(input);
-    // UTF-8 cannot encode a lone surrogate, so pass such text as UTF-16. The module then reports its position.
+    // UTF-8 cannot encode a lone surrogate, so pass such text as UTF-16. The module then reports its
+    // position.
     return input.isWellFormed() ? this.#ofText(input) : this.#ofBytes(utf16(input));
   }
 
@@ -122,7 +123,10 @@ export class Runtime<Module extends Bindings> {
     return pointer;
   }
 
-  /** Lets `fill` write a document of at most `capacity` bytes in place. It returns the length, and must not call the module. */
+  /**
+   * Lets `fill` write a document of at most `capacity` bytes in place. It returns the length, and must not
+   * call the module.
+   */
   filledBuffer(capacity: number, fill: (target: Uint8Array) => number): Pointer {
     const pointer = this.#resized(0, capacity);
     return this.#resized(pointer, fill(this.#view(pointer, capacity)));

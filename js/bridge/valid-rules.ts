@@ -23,7 +23,10 @@ export function areValidRules(rules: RuleObject): boolean {
   return lastChecked.isValid;
 }
 
-/** Returns the warnings about a type without rules that the core could not give, because it did not see the other types. */
+/**
+ * Returns the warnings about a type without rules that the core could not give, because it did not see the
+ * other types.
+ */
 export function typeWarnings(rules: unknown, type: string | undefined): Diagnostic[] {
   if (type === undefined || !isPlainObject(rules) || !valid.has(rules)) return [];
   if (Object.hasOwn(rules, type) && rules[type] !== undefined) return [];

@@ -1,4 +1,5 @@
-// The keys that Pulumi adds to a resource's inputs for its own use, as in crates/resource-diff/src/engine_keys.rs.
+// The keys that Pulumi adds to a resource's inputs for its own use, as in
+// crates/resource-diff/src/engine_keys.rs.
 
 /** Metadata that no provider compares. */
 export const RECORD_KEYS: readonly string[] = ["__defaults", "__internal"];

@@ -81,7 +81,8 @@ function optimise(module) {
     readFileSync(join(root, "node_modules", "binaryen", "package.json"), "utf8"),
   );
 
-  // If Rust did not change, keep the last result. For the main module, that saves about two and a half minutes.
+  // If Rust did not change, keep the last result. For the main module, that saves about two and a half
+  // minutes.
   const made = createHash("sha256")
     .update(readFileSync(boundFile(module)))
     .update(JSON.stringify([version, OPTIMISE, REORDER]))

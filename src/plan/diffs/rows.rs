@@ -251,8 +251,8 @@ fn provider_row(change: &ResourceChange, reviewed: &ReviewedResource) -> Option<
     Some(DiffRow { old: shown(from), new: shown(to), ..real_row(path.to_string()) })
 }
 
-/// Labels a list whose hunks only reorder its elements. They may not show which inner list that is, so the row
-/// is never cleared, and the finding remains a real change.
+/// Labels a list whose hunks only reorder its elements. They may not show which inner list that is, so the
+/// row is never cleared, and the finding remains a real change.
 fn label_reordered_hunks(change: &ResourceChange, reviewed: &ReviewedResource, rows: &mut [DiffRow]) {
     for path in &change.printed.hunk_paths {
         let sides = [&reviewed.documents.old, &reviewed.documents.new];

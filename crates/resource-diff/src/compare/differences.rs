@@ -50,7 +50,7 @@ pub struct Difference {
     pub site: DiffSite,
     pub classification: Classification,
     /// For a keyed list element that is exchanged for another: the differences between the two, as a
-    /// range of [`Differences::exchanged`].
+    /// range of `Differences::exchanged`.
     pub replaced_by: Option<Range<usize>>,
 }
 
@@ -275,7 +275,7 @@ impl Differences {
     }
 
     /// Visits pattern matches in the old document that the same path misses in the new one.
-    pub fn reach_old(&self, visit: &mut dyn FnMut(&[u32])) {
+    pub(crate) fn reach_old(&self, visit: &mut dyn FnMut(&[u32])) {
         for path in self.paths.since(1).filter(|path| self.rule_state(*path).leads_on()) {
             let level = self.rule_state(path).level();
             visit(level);

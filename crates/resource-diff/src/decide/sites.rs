@@ -57,7 +57,8 @@ impl DecidedSites {
         self.may_have_changed.as_ref().is_some_and(|may_have_changed| !may_have_changed(&masked.path()))
     }
 
-    /// Whether a known value changes, which explains the resource's computed values regardless of other resources.
+    /// Whether a known value changes, which explains the resource's computed values regardless of other
+    /// resources.
     pub fn has_known_change(&self) -> bool {
         self.decisions.iter().any(|decision| {
             decision.has_effect()
@@ -141,8 +142,8 @@ impl DecidedSites {
         &self.decisions
     }
 
-    /// The old side's top-level properties that have a flag such as `stable`, sorted: the unchanged ones, then
-    /// those that change anyway.
+    /// The old side's top-level properties that have a flag such as `stable`, sorted: the unchanged ones,
+    /// then those that change anyway.
     pub fn flagged(&self, documents: DocumentRefs, flag: Flag) -> [Vec<String>; 2] {
         let mut flagged = [Vec::new(), Vec::new()];
         let old = documents.old;

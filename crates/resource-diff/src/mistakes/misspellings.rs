@@ -10,7 +10,8 @@ use json_diff::pulumi_value::type_of;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// Returns what a rule's pattern should be to match a path, if it has one kind of mistake in the step at a depth.
+/// Returns what a rule's pattern should be to match a path, if it has one kind of mistake in the step at a
+/// depth.
 type Correction<'c> = &'c dyn Fn(&Rule, &Path, usize) -> Option<Path>;
 
 /// Finds `unused` rules that would force replacement, and that would match the path of a searched difference
@@ -65,7 +66,8 @@ pub fn misspelled_rules(
     problems
 }
 
-/// Whether the cost rule of a path names its key at `depth`. That key is then a property of its own, however similar.
+/// Whether the cost rule of a path names its key at `depth`. That key is then a property of its own, however
+/// similar.
 fn names_cost(rules: &Rules, path: &Path, depth: usize) -> bool {
     let cost = rules.at(path).resolved.cost;
     cost.is_some_and(|(_, rule)| rule.pattern.0.get(depth) == path.0.get(depth))
@@ -105,7 +107,8 @@ fn changed_paths(context: &SiteContext, max_depth: usize) -> BTreeSet<Path> {
     paths
 }
 
-/// The pattern that would match `path`, if `pattern` has a typo in the key at `depth`, or ends with that key and has a wrong `[*]`.
+/// The pattern that would match `path`, if `pattern` has a typo in the key at `depth`, or ends with that key
+/// and has a wrong `[*]`.
 fn corrected(pattern: &Path, path: &Path, depth: usize) -> Option<Path> {
     if has_typo_at(pattern, path, depth) {
         let mut meant = pattern.clone();
@@ -125,8 +128,8 @@ fn parts_of(step: &Step) -> Vec<Step> {
     unquoted_steps(key).unwrap_or_default()
 }
 
-/// The pattern that would match `path`, if `pattern` lacks the quotes of the key at `depth`, and perhaps of others.
-/// For example, `a.b.c` becomes `a["b.c"]`.
+/// The pattern that would match `path`, if `pattern` lacks the quotes of the key at `depth`, and perhaps of
+/// others. For example, `a.b.c` becomes `a["b.c"]`.
 fn with_quotes(pattern: &Path, path: &Path, depth: usize) -> Option<Path> {
     let mut meant = Vec::new();
     let mut rest = &pattern.0[..];
@@ -165,7 +168,8 @@ fn as_one_key(steps: &[Step], key: &Step) -> Option<Step> {
     glob.covers(key).then_some(glob)
 }
 
-/// Whether `pattern` would match `path` but for a typo in one key. Numbered keys, such as `ipv4` and `ipv6`, are not typos.
+/// Whether `pattern` would match `path` but for a typo in one key. Numbered keys, such as `ipv4` and `ipv6`,
+/// are not typos.
 fn has_typo_at(pattern: &Path, path: &Path, depth: usize) -> bool {
     let (Some(written @ Step::Key(a)), changed @ Step::Key(b)) = (pattern.0.get(depth), &path.0[depth])
     else {

@@ -1,4 +1,5 @@
-//! Finds valid rules that probably do not do what their author meant. Unlike a lint, this needs the documents.
+//! Finds valid rules that probably do not do what their author meant. Unlike a lint, this needs the
+//! documents.
 
 mod misspellings;
 mod references;

@@ -39,7 +39,7 @@ impl Rule {
     }
 
     /// The keywords of one family, in order.
-    pub fn of(&self, family: Family) -> impl Iterator<Item = &Term> {
+    pub(crate) fn of(&self, family: Family) -> impl Iterator<Item = &Term> {
         self.words.iter().filter(move |term| term.word.family() == family)
     }
 

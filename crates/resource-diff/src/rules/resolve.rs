@@ -239,8 +239,8 @@ impl Rules {
         let mut rules = self.clone();
         for fallback in fallbacks {
             let existing = self.at(&fallback.pattern).resolved;
-            // If an existing rule lets a change replace the resource, drop the fallback's type conversions. Such
-            // a rule describes a provider that compares the value as written, so `"1"` differs from `1`.
+            // If an existing rule lets a change replace the resource, drop the fallback's type conversions.
+            // Such a rule describes a provider that compares the value as written, so `"1"` differs from `1`.
             let is_strict = existing.cost() > Cost::ChangesId;
             let rule = fallback.keeping(&|term| {
                 let is_too_lenient = is_strict && term.converts_type();
@@ -297,7 +297,7 @@ impl Rules {
         !state.leads_on() && state.resolved.is_nothing()
     }
 
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.all.is_empty()
     }
 

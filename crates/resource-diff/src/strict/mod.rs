@@ -1,7 +1,8 @@
 //! The public API: a decision that a tool can execute.
 //!
 //! It runs the same comparison as a report does. But where a report would warn and assume the worst, it
-//! returns an error: `rule_set` refuses what is wrong for any documents, and `refusals` what is wrong for these.
+//! returns an error: `rule_set` refuses what is wrong for any documents, and `refusals` what is wrong for
+//! these.
 
 mod decision;
 mod error;

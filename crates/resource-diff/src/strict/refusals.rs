@@ -49,7 +49,8 @@ pub fn check_secrets(sites: &DecidedSites) -> Result<(), DiffError> {
     Ok(())
 }
 
-/// Finds a misspelled rule for a key that is updated in place. A key that forces replacement anyway hides none.
+/// Finds a misspelled rule for a key that is updated in place. A key that forces replacement anyway hides
+/// none.
 fn hidden_replacement(sites: &DecidedSites, rules: &EntryRules) -> Option<Problem> {
     let is_update = |decision: SiteDecision| decision.has_effect() && !decision.forces_replace();
     if !sites.decisions.iter().copied().any(is_update) {

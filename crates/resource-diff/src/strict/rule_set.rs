@@ -40,7 +40,8 @@ impl RuleSet {
     /// matches every resource.
     ///
     /// # Errors
-    /// The first syntax error or invalid rule, a cost that `ignore` cancels, or a keyword for scalars on a list.
+    /// The first syntax error or invalid rule, a cost that `ignore` cancels, or a keyword for scalars on a
+    /// list.
     pub fn parse(json: impl Into<Vec<u8>>) -> Result<RuleSet, DiffError> {
         let document = pulumi_value::read(json.into(), Limits::default())
             .map_err(|failure| DiffError::unreadable(&failure, DiffInput::Rules))?;
@@ -103,8 +104,8 @@ impl RuleSet {
             .at(problem.span, self.document.source())
     }
 
-    /// Names the rule at a span, as in `rules["topic"]["name"]`. A position is of no use to a caller that built
-    /// its rules as an object.
+    /// Names the rule at a span, as in `rules["topic"]["name"]`. A position is of no use to a caller that
+    /// built its rules as an object.
     fn location(&self, span: Option<Span>) -> String {
         let mut location = DiffInput::Rules.name().to_owned();
         let Some(span) = span else { return location };

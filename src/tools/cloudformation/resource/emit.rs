@@ -288,7 +288,8 @@ fn reasons(resource: &Transition) -> Vec<String> {
     resource.reason.map(str::to_owned).into_iter().chain(conditional).collect()
 }
 
-/// Lists each path once. A change set repeats a property for each source of its change, and each changed part.
+/// Lists each path once. A change set repeats a property for each source of its change, and each changed
+/// part.
 fn replace_paths(resource: &Transition) -> Vec<Path> {
     let mut seen = BTreeSet::new();
     let mut paths = Vec::new();
