@@ -240,7 +240,17 @@ export const SITUATIONS = [
   { name: "all is to go", before: trigger('"v1"'), after: trigger('"v1"'), options: ["-destroy"] },
   {
     name: "triggered by another one",
-    manual: { advice: /from `replace_triggered_by`/, from: "[terraform_data.setting]", to: "[]" },
+    manual: { advice: /^Undo the change that fires the trigger/, from: '"b"', to: '"a"' },
+    before: `${setting("a")}${trigger('"v1"', "  lifecycle {\n    replace_triggered_by = [terraform_data.setting]\n  }\n")}`,
+    after: `${setting("b")}${trigger('"v1"', "  lifecycle {\n    replace_triggered_by = [terraform_data.setting]\n  }\n")}`,
+  },
+  {
+    name: "triggered by another one, whose change is wanted",
+    manual: {
+      advice: /narrow the reference/,
+      from: "[terraform_data.setting]",
+      to: "[terraform_data.setting.id]",
+    },
     before: `${setting("a")}${trigger('"v1"', "  lifecycle {\n    replace_triggered_by = [terraform_data.setting]\n  }\n")}`,
     after: `${setting("b")}${trigger('"v1"', "  lifecycle {\n    replace_triggered_by = [terraform_data.setting]\n  }\n")}`,
   },
