@@ -15,9 +15,9 @@ export interface DiffOptions<Word extends string = string> {
 
 /** Plain data that holds keys, and never a value. A Pulumi dynamic provider can return it from `diff`. */
 export interface Diff {
-  /** What to do, if every unknown value changes. */
+  /** The action if every unknown value changes. */
   action: "no-op" | "update" | "replace";
-  /** What to do, if no unknown value changes. */
+  /** The action if no unknown value changes. */
   atLeast: Diff["action"];
   /** False if `action` is `no-op`. */
   changes: boolean;

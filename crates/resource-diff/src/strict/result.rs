@@ -2,14 +2,14 @@
 
 use serde::Serialize;
 
-/// What an existing resource needs. It holds keys, and never a value.
+/// The decision on an existing resource. It holds keys, and never a value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Diff {
-    /// What to do, if every unknown value changes.
+    /// The action if every unknown value changes.
     pub action: DiffAction,
-    /// What to do, if no unknown value changes.
+    /// The action if no unknown value changes.
     pub at_least: DiffAction,
     /// False if `action` is [`DiffAction::NoOp`].
     pub changes: bool,

@@ -19,7 +19,7 @@ pub struct DiffFile<'t> {
     pub notice: Option<HelmNotice>,
 }
 
-/// What `helm diff` states about an object in place of its lines.
+/// A notice that `helm diff` prints in place of the lines of an object.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum HelmNotice {
     /// `--suppress`, `--suppress-secrets` or `--suppress-output-line-regex` withholds them.
