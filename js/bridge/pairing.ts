@@ -1,4 +1,4 @@
-// Reads how the core has paired two streams of manifests. See src/conclusion/pairing.rs.
+// Reads how the core has paired two streams of manifests. See src/pair/conclusion/pairing.rs.
 
 import type { Comparison } from "../model/report.js";
 import { handleOf } from "./source.js";

@@ -136,7 +136,7 @@ export function realAddresses(
   return real ? { address: real[0], previousAddress: real[1] } : resource;
 }
 
-/** See `TopLevelKey` in src/report/top_level_keys.rs. */
+/** See `TopLevelKey` in src/pair/review/top_level_keys.rs. */
 export interface TopLevelKey {
   path: string;
   isInOld: boolean;
@@ -168,7 +168,7 @@ export const topLevelKeysOf = (comparison: Comparison): PairKeys =>
 export const unchangedValuesOf = (plan: PlainPlan, { id }: Resource): AttributeValue[] =>
   liveSource(plan)?.handle.use((held) => held.unchangedValues(id) as AttributeValue[]) ?? [];
 
-/** See src/plan/diffs/diff_arguments.rs. */
+/** See src/plan/trace/diffs/diff_arguments.rs. */
 export interface DiffArguments {
   old: string;
   new: string;

@@ -87,7 +87,7 @@ function mergeSources(schema, specified) {
 }
 
 /**
- * Formats one line, as src/tools/cloudformation/values/schemas.rs reads it.
+ * Formats one line, as src/read/tools/cloudformation/values/schemas.rs reads it.
  *
  * @param {string} type
  * @param {RegistrySchema} schema

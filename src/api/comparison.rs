@@ -1,12 +1,10 @@
 //! A comparison retains its input to compute details lazily and to reevaluate with other rules.
 
-use crate::advice::PlanAdvice;
-use crate::conclusion::ComparedPair;
-use crate::explain::SecretTexts;
-use crate::plan::PlanSet;
-use crate::report::{Redact, Redacted, Redaction, ReviewedResource};
+use crate::pair::ComparedPair;
+use crate::plan::{PlanAdvice, PlanSet};
+use crate::resource::{Documents, ReviewedResource};
 use crate::schema::{Diagnostic, Report};
-use crate::verdict::Documents;
+use crate::secrets::{Redact, Redacted, Redaction, SecretTexts};
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;

@@ -1,7 +1,7 @@
 //! Generates the TypeScript types of the report, the table that validates stored reports, and the loaders' list of fields.
 
 use super::plan_fields::PlanFields;
-use crate::advice::Advice;
+use crate::plan::Advice;
 use crate::schema::{
     Action, Affects, ChangedProperty, Conclusion, Coverage, DetectedFormat, Diagnostic, Dialect, DiffRow,
     Finding, FindingDetail, FixKind, FixWhen, Group, Impact, LimitOptions, OldIs, Override, PlanCause,
@@ -9,9 +9,8 @@ use crate::schema::{
     UnlistedKind, ValueChange, WordDescription,
 };
 use std::collections::BTreeMap;
-use std::env;
-use std::fs;
 use std::path::Path;
+use std::{env, fs};
 use ts_rs::{Config, TS, TypeVisitor};
 
 /// The declarations of the visited types and of all that they use, by name.

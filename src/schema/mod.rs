@@ -9,6 +9,7 @@ mod conclusion;
 mod conversation;
 mod coverage;
 mod detail;
+pub(crate) mod diagnostics;
 mod finding;
 mod fix;
 mod impact;

@@ -24,11 +24,11 @@
 //! plan.
 
 use super::addresses::REDACTED;
+use super::credentials::{CredentialSearch, credentials_in, decoded};
+use super::names::{NameKind, is_value_of_secret};
 use super::texts::SecretTexts;
-use crate::credentials::{CredentialSearch, credentials_in, decoded};
+use crate::model::node_at;
 use crate::schema::{MaskReason, ShownValue};
-use crate::secret_names::{NameKind, is_value_of_secret};
-use crate::verdict::{PlanMetadata, ResourceDecision, node_at};
 use json_diff::diff::PathId;
 use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::kinds::ValueType;
@@ -36,7 +36,7 @@ use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::path_set::{Level, PatternSet};
 use json_diff::pulumi_value::{self, Scalar};
 use resource_diff::compare::reach_into_strings;
-use resource_diff::decide::{SiteContext, SiteDecision};
+use resource_diff::decide::{DecidedSites, SiteContext, SiteDecision};
 use resource_diff::engine_keys::PROVIDER_CODE;
 use resource_diff::normalize;
 use resource_diff::rules::{EqualityWord, RuleState, Rules, Scope, Term, Word, has_equality};
@@ -94,13 +94,8 @@ impl Masking {
     }
 
     /// Also masks the paths that the plan's tool does not display, and reads indexes as its marks mean them.
-    pub fn in_plan(self, metadata: &PlanMetadata) -> Masking {
-        Masking {
-            undisplayed: metadata.undisplayed.clone(),
-            follows_moves: metadata.secrets_follow_moves,
-            root_kind: metadata.wrapper_kind,
-            ..self
-        }
+    pub fn in_plan(self, undisplayed: PatternSet, follows_moves: bool, root_kind: NameKind) -> Masking {
+        Masking { follows_moves, undisplayed, root_kind, ..self }
     }
 
     /// The marks that apply to a path. A selector does not say which index its element has.
@@ -465,9 +460,9 @@ fn site_kind(context: &SiteContext, root_kind: NameKind) -> NameKind {
 }
 
 /// Records the credentials among the differences of two documents. Searching all of both would take longer than comparing them.
-pub fn add_differing_credentials(texts: &mut SecretTexts, decision: &ResourceDecision) {
-    for (_, context) in decision.sites.contexts(SiteDecision::is_finding) {
-        let kind = site_kind(&context, decision.plan_metadata.wrapper_kind);
+pub fn add_differing_credentials(texts: &mut SecretTexts, sites: &DecidedSites, root_kind: NameKind) {
+    for (_, context) in sites.contexts(SiteDecision::is_finding) {
+        let kind = site_kind(&context, root_kind);
         for (document, node) in sides(&context).into_iter().flatten() {
             texts.add_credentials(document, node, kind);
         }

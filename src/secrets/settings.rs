@@ -8,10 +8,10 @@
 //! user: fern, url: x://fern:fern@db  level: (secret)          the word is a credential too
 //! ```
 
+use super::credentials::{credentials_in, decoded, is_distinctive};
+use super::names::{NameKind, is_connection_setting};
 use super::state::{StateSecret, state_secrets};
 use super::texts::{SecretTexts, readings};
-use crate::credentials::{credentials_in, decoded, is_distinctive};
-use crate::secret_names::{NameKind, is_connection_setting};
 use json_diff::json::{self, Document, Limits};
 use json_diff::pulumi_value;
 use resource_diff::rules::{Rule, Rules};

@@ -3,9 +3,9 @@
 //! Covers `.tfstate` files, `terraform show -json`, `terraform output -json`, and resources or changes cut out of these or of a plan.
 //! Also finds the data of Kubernetes Secrets, secrets in the output of `pulumi config --json`, and the inputs of Pulumi's secret outputs.
 
+use super::names::mentions_password;
+use super::pulumi_outputs::marked_outputs;
 use crate::providers::quirks::UNMARKED_SECRETS;
-use crate::secret_names::mentions_password;
-use crate::tools::pulumi::secret_outputs::marked_outputs;
 use json_diff::json::{self, Document, Needles, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
 use resource_diff::syntax::cursor::Cursor;

@@ -6,11 +6,11 @@
 //! ```
 
 use super::addresses::REDACTED;
+use super::credentials::credentials;
+use super::names::is_secret_name;
 use super::texts::SecretTexts;
 use super::tool_messages::masked_values;
-use crate::credentials::credentials;
 use crate::model::Plan;
-use crate::secret_names::is_secret_name;
 use std::ops::Range;
 
 const BORDER: &str = "│";

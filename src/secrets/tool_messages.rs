@@ -1,11 +1,10 @@
 //! Redacts the errors and warnings that a plan quotes from its tool, which may repeat values that the diff masks.
 
 use super::addresses::REDACTED;
+use super::credentials::{credentials_in, url_passwords};
+use super::names::{NameKind, is_value_of_secret};
 use super::texts::SecretTexts;
-use crate::credentials::credentials_in;
-use crate::credentials::url_passwords;
 use crate::model::{ChangeValues, Plan};
-use crate::secret_names::{NameKind, is_value_of_secret};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Limits, NodeKind};
 use json_diff::pulumi_value;

@@ -10,10 +10,10 @@
 //! ```
 
 use super::masking::redacts;
+use super::names::{NameKind, is_value_of_secret};
 use crate::model::UNNAMED;
 use crate::providers::facts::TypeFacts;
 use crate::providers::quirks::UNMARKED_SECRETS;
-use crate::secret_names::{NameKind, is_value_of_secret};
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
 use resource_diff::normalize;

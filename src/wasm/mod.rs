@@ -8,10 +8,9 @@ mod rows;
 mod templates;
 
 use crate::api::{self, rule_sets};
-use crate::diagnostics::diagnostics;
-use crate::parsing;
-use crate::report::ExtraInputs;
-use crate::rule_edits;
+use crate::pair::ExtraInputs;
+use crate::read::{parsing, rule_edits};
+use crate::schema::diagnostics::diagnostics;
 use crate::schema::{FactLookup, Family, Input, Options, UnlistedKind};
 use js_sys::{Function, Object, Reflect, Uint8Array};
 use json_diff::buffers::{self, optional, take};

@@ -1,6 +1,6 @@
 //! Converts the arguments of `reviewTemplates`.
 
-use crate::tools::cloudformation::values::context::TemplateContext;
+use crate::read::TemplateContext;
 use json_diff::buffers::take;
 use json_diff::json::Source;
 use wasm_bindgen::UnwrapThrowExt;

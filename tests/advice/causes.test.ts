@@ -1,4 +1,4 @@
-// The rules of src/advice/rules/causes.rs.
+// The rules of src/plan/advice/rules/causes.rs.
 
 import { describe, expect, test } from "vitest";
 import { type Plan, review, toText } from "whyreplace";

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 
-const RULES = "src/advice/rules";
+const RULES = "src/plan/advice/rules";
 /** `advise` only chooses among the rules of its file. */
 const RULE =
   /^(?:pub )?fn (?!advise\b)(\w+)\((?:\w+: &\w+|subject: &Subject, [^)]*(?:Advice>|PlanCause))\) -> Option<Advice>/gm;

@@ -1,4 +1,4 @@
-// The rules of src/advice/rules/moves.rs.
+// The rules of src/plan/advice/rules/moves.rs.
 
 import { expect, test } from "vitest";
 import { type Plan, review } from "whyreplace";

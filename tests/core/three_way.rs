@@ -30,7 +30,7 @@ const EARLIER: &[(&str, &str)] = &[
 
 /// The steps are private functions, so their names are read from the source.
 fn steps_in_source(policy: &str) -> Vec<String> {
-    let source = fs::read_to_string("src/verdict/three_way/policy.rs").unwrap();
+    let source = fs::read_to_string("src/resource/verdict/three_way/policy.rs").unwrap();
     let (_, rest) = source.split_once(&format!("const {}: &[PolicyRule] =", policy.to_uppercase())).unwrap();
     let names = rest.split(';').next().unwrap().split(|c: char| !c.is_alphanumeric() && c != '_');
     names.filter(|name| !name.is_empty()).map(str::to_owned).collect()

@@ -34,7 +34,7 @@ function fixesFor(plan: Plan, situation: Situation["name"]): Fix[] {
 const undoing = ({ resources }: Plan): Fix[] =>
   resources.flatMap(({ fixes }) => fixes).filter(({ kind }) => kind !== "protect");
 
-/** `cases` has the rules by their path in src/advice/rules/, such as `values::drift`. */
+/** `cases` has the rules by their path in src/plan/advice/rules/, such as `values::drift`. */
 export function testRules(cases: Record<string, RuleCase>): void {
   describe.each(Object.entries(cases))("%s", (_, { situation, right, nearMiss, condition }) => {
     test("is right", () => {

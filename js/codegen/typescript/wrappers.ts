@@ -1,4 +1,4 @@
-// TypeScript templates that take a resource out of its wrapper, as src/input/align does, and put its state back.
+// TypeScript templates that take a resource out of its wrapper, as src/read/align does, and put its state back.
 
 export const WRAPPER_HELPERS = [
   `

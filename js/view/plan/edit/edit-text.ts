@@ -9,7 +9,7 @@ import type { RichText } from "../../types.js";
 import { nameList } from "../resource/labels.js";
 
 const MAX_READS = 8;
-/** As in src/plan/causes/deferrals.rs. */
+/** As in src/plan/trace/causes/deferrals.rs. */
 const MAX_PENDING = 20;
 
 const SHIFTS = ", which shifts elements to other indexes";

@@ -11,7 +11,7 @@ import { unusualFirst } from "../../values/unusual.js";
 
 /** The distinct sets of values for which rows are built. It exceeds the number that a group shows. */
 const MAX_CANDIDATES = 200;
-/** As in src/plan/analysis/grouping.rs. */
+/** As in src/plan/trace/analysis/grouping.rs. */
 const SKETCH_LENGTH = 200;
 
 export interface Candidates {

@@ -1,0 +1,217 @@
+//! Combines the user's rules with the type that the keys of two documents suggest.
+//!
+//! ```text
+//! old  {"QueueName": "jobs",  "VisibilityTimeout": 30, "MessageRetentionPeriod": 600}
+//! new  {"QueueName": "tasks", "VisibilityTimeout": 30, "MessageRetentionPeriod": 600}
+//! ```
+//!
+//! Nobody has stated a type, but these keys fit `AWS::SQS::Queue`, whose name forces replacement. So the
+//! documents are compared again as that type, and the report says LIKELY REPLACE. The type is a guess, so
+//! gates keep the first comparison.
+//!
+//! | Types that fit | The user's cost rules | `TypeInference` | What the report takes from the types |
+//! |---|---|---|---|
+//! | One | None match | `Applied` | The whole second comparison |
+//! | One | Some match | `Outranked` | Its forcing keys, unless a rule gives them a cost |
+//! | Several | Any | `Several` | The keys that force replacement in all, with the same exception |
+
+use super::verdict::predictions;
+use super::{PairDifferences, differences_of};
+use crate::pair::review::ReviewedPair;
+use crate::providers::facts::{TypeFacts, UnsettledKeys, fitting_types};
+use crate::resource::ReviewedResource;
+use crate::schema::{Action, ChangeKind, Classification, Conclusion, Coverage, Finding};
+use indexmap::IndexMap;
+use json_diff::diagnostic::Code;
+use json_diff::path::Path;
+use json_diff::sort::Gather;
+use resource_diff::decide::SiteDecision;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+const MAX_CANDIDATES: usize = 3;
+
+pub struct ComparedPair {
+    /// The comparison with what the user has stated. Gates, `plain` and `verdict` use it.
+    pub stated: ReviewedPair,
+    /// The comparison of each object of a line diff that has several, or of each that differs in two streams.
+    pub objects: Vec<NamedComparison>,
+    inference: TypeInference,
+}
+
+pub struct NamedComparison {
+    pub name: String,
+    /// Its index among all objects of the input, including the unchanged ones.
+    pub position: usize,
+    pub pair: Rc<ComparedPair>,
+}
+
+enum TypeInference {
+    None,
+    /// The same documents and rules, compared as the only type that fits.
+    Applied(Box<ReviewedPair>),
+    /// The user's cost rules match, so the resource may be their own. The type only names further keys that likely force replacement.
+    Outranked {
+        coverage: Box<Coverage>,
+        facts: Rc<TypeFacts>,
+        forcing: Vec<Path>,
+    },
+    /// `forcing` has the keys that force replacement in all of the types.
+    Several {
+        types: Vec<String>,
+        forcing: Vec<Path>,
+    },
+}
+
+impl ComparedPair {
+    pub fn new(stated: ReviewedPair, objects: Vec<NamedComparison>) -> ComparedPair {
+        ComparedPair { inference: infer_type(&stated), stated, objects }
+    }
+
+    /// The comparison whose differences a report shows.
+    pub fn shown(&self) -> &ReviewedPair {
+        match &self.inference {
+            TypeInference::Applied(typed) => typed,
+            _ => &self.stated,
+        }
+    }
+
+    /// `reviewed` is the resource of the shown comparison.
+    pub fn differences<'r>(&'r self, reviewed: &'r ReviewedResource) -> PairDifferences<'r> {
+        let mut differences = differences_of(reviewed, self.shown().outcome(), Some(self.shown()));
+        match &self.inference {
+            TypeInference::None => {}
+            TypeInference::Applied(_) => differences.is_type_assumed = true,
+            TypeInference::Several { forcing, .. } => differences.assume_forcing(forcing),
+            TypeInference::Outranked { forcing, facts, .. } => {
+                differences.outranked_type = Some(facts);
+                differences.assume_forcing(forcing);
+            }
+        }
+        differences
+    }
+
+    /// `verdict` ignores an inferred type, so a difference that only this type settles or converts keeps its suggested rule.
+    pub fn findings(&self) -> Vec<Finding> {
+        let of = |pair: &ReviewedPair| pair.resource().findings(pair.resource().differences());
+        let TypeInference::Applied(typed) = &self.inference else { return of(&self.stated) };
+
+        let mut suggestions: IndexMap<_, _> =
+            of(&self.stated).into_iter().map(|each| (each.path, each.suggestion)).collect();
+        let mut findings = of(typed);
+        let may_lose_rule = |each: &Finding| each.class.is_same() || each.kind == ChangeKind::Update;
+        for finding in findings.iter_mut().filter(|each| each.suggestion.is_none() && may_lose_rule(each)) {
+            finding.suggestion = suggestions.swap_remove(&finding.path).flatten();
+        }
+        findings
+    }
+
+    /// Names the types that a conclusion assumes.
+    pub fn with_assumption(&self, conclusion: Conclusion) -> Conclusion {
+        match &self.inference {
+            TypeInference::Applied(typed) => {
+                Conclusion { inferred: Some(typed.coverage()), with_rules: None, ..conclusion }
+            }
+            TypeInference::Outranked { coverage, .. } => {
+                Conclusion { inferred: Some(Coverage::clone(coverage)), with_rules: None, ..conclusion }
+            }
+            TypeInference::Several { types, .. } => {
+                Conclusion { candidates: Some(types.clone()), ..conclusion }
+            }
+            TypeInference::None => conclusion,
+        }
+    }
+}
+
+fn infer_type(pair: &ReviewedPair) -> TypeInference {
+    let reviewed = pair.resource();
+    let Some(lookup) = &reviewed.decision().options.facts else { return TypeInference::None };
+    let is_changed = matches!(pair.outcome().plain.action, Action::Update | Action::Replace);
+    if !pair.is_untyped() || !is_changed || pair.aligned().has_note(Code::ShapesDiffer) {
+        return TypeInference::None;
+    }
+
+    match &fitting_types(lookup, &reviewed.documents.old, &reviewed.documents.new)[..] {
+        [] => TypeInference::None,
+        [only] if pair.has_cost_rules() => outranked(&with_all_facts(pair, only)),
+        [only] => TypeInference::Applied(Box::new(with_open_keys(pair, only))),
+        several => among(pair, several),
+    }
+}
+
+fn with_all_facts(pair: &ReviewedPair, name: &str) -> ReviewedPair {
+    pair.as_type(name, &UnsettledKeys::default())
+}
+
+/// Compares as a type whose facts leave the keys that only Old has to the user, as generated code does.
+fn with_open_keys(pair: &ReviewedPair, name: &str) -> ReviewedPair {
+    let typed = with_all_facts(pair, name);
+    let mut paths = Vec::new();
+    for path in only_in_old(pair) {
+        paths.extend(typed.aligned().moved(&path));
+        paths.push(path);
+    }
+    if paths.is_empty() {
+        return typed;
+    }
+
+    let reviewed = typed.resource();
+    let changes = reviewed.decision().sites.contexts(SiteDecision::has_effect);
+    let changed: BTreeSet<Path> = changes.map(|(_, context)| context.path().with_any_element()).gather();
+    let patterns = paths.iter().map(Path::with_any_element);
+    let harmless = patterns.filter(|pattern| !changed.contains(pattern)).collect();
+
+    pair.as_type(name, &UnsettledKeys { paths, harmless })
+}
+
+/// The open keys, and those that `oldIs` leaves to the service.
+fn only_in_old(pair: &ReviewedPair) -> Vec<Path> {
+    let reviewed = pair.resource();
+    let differences = differences_of(&reviewed, pair.outcome(), Some(pair));
+    let open = differences.all.iter().flat_map(|each| &each.open_keys).map(|key| key.path.clone());
+
+    let unmanaged =
+        reviewed.decision().sites.contexts(|site| site.classification == Classification::Unmanaged);
+    open.chain(unmanaged.map(|(_, context)| context.path())).collect()
+}
+
+fn outranked(typed: &ReviewedPair) -> TypeInference {
+    let Some(applied) = typed.facts() else { return TypeInference::None };
+    let forcing = forcing_paths(typed);
+    if forcing.is_empty() {
+        return TypeInference::None;
+    }
+
+    let Coverage { r#type, source, forcing: by_facts, .. } = typed.coverage();
+    let coverage =
+        Coverage { r#type, source, forcing: by_facts, has_cost_rules: true, ..Coverage::default() };
+    TypeInference::Outranked { coverage: Box::new(coverage), facts: Rc::clone(&applied.facts), forcing }
+}
+
+fn among(pair: &ReviewedPair, types: &[String]) -> TypeInference {
+    let mut forcing = forcing_paths(&with_all_facts(pair, &types[0]));
+    for other in &types[1..] {
+        if !forcing.is_empty() {
+            let also = forcing_paths(&with_all_facts(pair, other));
+            forcing.retain(|path| also.contains(path));
+        }
+    }
+
+    if forcing.is_empty() && pair.has_cost_rules() {
+        return TypeInference::None;
+    }
+    TypeInference::Several { types: types.iter().take(MAX_CANDIDATES).cloned().collect(), forcing }
+}
+
+/// The changed keys that force replacement according to the provider facts.
+fn forcing_paths(typed: &ReviewedPair) -> Vec<Path> {
+    let reviewed = typed.resource();
+    let differences = differences_of(&reviewed, typed.outcome(), Some(typed));
+    if predictions(&differences, None).expected.action != Action::Replace {
+        return Vec::new();
+    }
+
+    let by_facts =
+        differences.all.iter().filter(|each| each.assessed.forces_replace && !each.has_users_cost());
+    by_facts.map(|each| each.assessed.path.clone()).collect()
+}

@@ -1,0 +1,104 @@
+//! Describes the pairing of two streams, or of two lone manifests, for a gate. It covers unchanged objects
+//! too, and no provider fact can hide one of its obstacles.
+
+use super::inferred::ComparedPair;
+use crate::pair::review::ReviewedPair;
+use crate::providers::facts::kubernetes::is_live_object;
+use crate::providers::kubernetes::{ManifestPair, pair_lone, pair_streams};
+use crate::read::objects::StreamPart;
+use crate::schema::{Classification, OldIs};
+use resource_diff::syntax::cursor::Cursor;
+use serde::Serialize;
+
+/// Its names are not redacted, so they are only for matching.
+#[derive(Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct StreamPairing {
+    /// Why the streams pass no gate.
+    obstacle: Option<&'static str>,
+    objects: Vec<PairedObject>,
+    /// Whether the report is that of its one object.
+    is_lone: bool,
+    /// Whether that object's Old was read from a cluster, which fills in its namespace.
+    is_live: bool,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct PairedObject {
+    /// The new identity, and the old one if that differs.
+    identities: Vec<ObjectName>,
+    /// Whether two identities cannot be those of one object.
+    is_other_object: bool,
+    changes_hook: bool,
+    /// Its index in the report's `objects`, if it differs.
+    index: Option<usize>,
+}
+
+#[derive(Serialize)]
+struct ObjectName {
+    kind: String,
+    /// Such as `ConfigMap yard/horn`.
+    title: String,
+}
+
+impl PairedObject {
+    fn new(pair: ManifestPair, index: Option<usize>) -> PairedObject {
+        let changes_hook = pair.changes_hook();
+        let is_other_object = pair.former.as_ref().is_some_and(|former| !former.may_be_same);
+
+        let mut identities = vec![ObjectName { kind: pair.kind, title: pair.name }];
+        identities.extend(pair.former.map(|former| ObjectName { kind: former.kind, title: former.name }));
+        PairedObject { identities, is_other_object, changes_hook, index }
+    }
+}
+
+/// `None` unless the documents are two whole streams or manifests.
+pub fn stream_pairing(whole: &ComparedPair) -> Option<StreamPairing> {
+    let documents = whole.stated.documents();
+    let streams = match documents.stream {
+        None if documents.excerpt.is_none() => return lone_pairing(&whole.stated),
+        Some(StreamPart::Paired) => pair_streams([&documents.old, &documents.new])?.ok()?,
+        Some(StreamPart::Unpaired(obstacle)) => {
+            return Some(StreamPairing { obstacle: Some(obstacle.reason()), ..StreamPairing::default() });
+        }
+        None | Some(StreamPart::Object | StreamPart::Strays) => return None,
+    };
+
+    let obstacle = streams.gate_obstacle();
+    let mut objects = Vec::new();
+    for (position, pair) in streams.pairs.into_iter().enumerate() {
+        let index = whole.objects.binary_search_by_key(&position, |listed| listed.position).ok();
+        objects.push(PairedObject::new(pair, index));
+    }
+    Some(StreamPairing { obstacle, objects, ..StreamPairing::default() })
+}
+
+fn lone_pairing(compared: &ReviewedPair) -> Option<StreamPairing> {
+    let (documents, reviewed) = (compared.documents(), compared.resource());
+    let decision = reviewed.decision();
+    let is_state = decision.options.old_is == Some(OldIs::State);
+    if is_state && are_untyped_inputs(Cursor::root(&documents.new)) {
+        return None;
+    }
+
+    let is_ignored = |key: &str| {
+        let mut ignored =
+            decision.sites.contexts(|site| matches!(site.classification, Classification::Ignored(_)));
+        ignored
+            .any(|(_, context)| !context.has_fallback_scope() && context.path().keys().eq(["metadata", key]))
+    };
+
+    let mut manifests = pair_lone([&documents.old, &documents.new], &is_ignored)?;
+    let [old, new] = manifests.pairs.first()?.sides;
+    let is_live = old.is_some_and(is_live_object) || is_state;
+    let obstacle = if is_live && new.is_some() { None } else { manifests.gate_obstacle() };
+
+    let objects = vec![PairedObject::new(manifests.pairs.pop()?, None)];
+    Some(StreamPairing { obstacle, objects, is_lone: true, is_live })
+}
+
+/// A provider adds `apiVersion` and `kind` to its state, so its inputs need neither.
+fn are_untyped_inputs(new: Cursor) -> bool {
+    new.members().len() > 0 && !new.has("apiVersion") && !new.has("kind")
+}

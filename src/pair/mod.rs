@@ -1,0 +1,18 @@
+//! Predicts what a tool would do with two documents, and chooses the fix. It knows nothing of `plan`.
+//!
+//! | Stage | Question |
+//! |---|---|
+//! | `review` | How do the documents compare, under their rules and optional inputs? |
+//! | `conclusion` | What would the real tool do? |
+//! | `fix` | Which edits to the new document avoid that? |
+
+mod conclusion;
+mod fix;
+mod review;
+
+pub use conclusion::{
+    ComparedPair, PairDifferences, StreamPairing, add_effects, differences_of, predict, stream_pairing,
+    stream_reasons, with_objects,
+};
+pub use fix::{corrected_new, data_at_stake, fix, reading, unsafe_removals};
+pub use review::{ExtraInputs, PairKeys, coverage};

@@ -1,0 +1,646 @@
+//! Evaluates a pair of documents with its rules and optional inputs.
+
+mod coverage;
+mod excerpt;
+mod object_rules;
+mod top_level_keys;
+mod unused_rules;
+mod update_body;
+
+pub use coverage::{coverage, live_origin};
+pub use object_rules::is_for_list;
+pub use top_level_keys::PairKeys;
+
+use crate::providers::facts::{
+    AppliedFacts, UnsettledKeys, combined_rules, stated_type, with_fitting_secrets,
+};
+use crate::providers::kubernetes::ignore_server_fields;
+use crate::read::align::AlignedPair;
+use crate::read::dispatch::many_resources_warning;
+use crate::read::excerpt::{Excerpt, KubernetesName};
+use crate::read::objects::StreamPart;
+use crate::read::rule_edits::WrittenRule;
+use crate::resource::{
+    DisplayContext, Documents, ExplainedDecision, PairRules, PlanMetadata, ProviderAnswers, ResourceDecision,
+    ReviewCache, ReviewedResource, ThreeWay, limits, remote_diagnostics,
+};
+use crate::schema::diagnostics::diagnostics;
+use crate::schema::{Action, Certainty, Coverage, Diagnostic, Input, OldIs, Options, Resource};
+use crate::secrets::{SecretTexts, StateSecret, may_have_state_secrets, state_secrets};
+use excerpt::{
+    excerpt_diagnostics, has_moved_name, is_at_top_level, unread_secrets, with_excerpt_metadata,
+    with_excerpt_rules,
+};
+use json_diff::diagnostic::{Code, Problem, Span};
+use json_diff::diff::ListMode;
+use json_diff::json::Document;
+use json_diff::path::Path;
+use json_diff::pulumi_value;
+use object_rules::{is_used_in_stream, with_object_rules, with_stream_secrets};
+use resource_diff::mistakes::{RuleUsage, rule_mistakes};
+use resource_diff::rules::{Cost, Rule, Rules, Scope, Term, Word};
+use std::rc::Rc;
+use unused_rules::unused_notes;
+use update_body::{UpdateMask, update_body};
+
+/// Optional inputs of a comparison, as JSON.
+#[derive(Debug, Default)]
+pub struct ExtraInputs {
+    /// A rule set.
+    pub rules: Option<Vec<u8>>,
+    /// The provider's `Diff` response, to check against the values.
+    pub provider_diff: Option<Vec<u8>>,
+    /// The outputs of an update, to check against both documents.
+    pub update_outputs: Option<Vec<u8>>,
+    /// The live state, or JSON `null` if the resource no longer exists.
+    pub remote: Option<Vec<u8>>,
+}
+
+/// A compared pair of documents and its optional inputs.
+pub struct ReviewedPair {
+    resource: Rc<ReviewedResource>,
+    outcome: Resource,
+    /// The documents before they were aligned.
+    inputs: Documents,
+    aligned: AlignedPair,
+    rules: Rc<PairRules>,
+    provider_answers: ProviderAnswers,
+    manifest_note: Option<Problem>,
+    type_warning: Option<Problem>,
+    facts: Option<AppliedFacts>,
+    is_type_inferred: bool,
+}
+
+/// What a comparison under an inferred type takes from the one without a type.
+#[derive(Clone, Copy)]
+struct Inference<'p> {
+    untyped: &'p ReviewedPair,
+    unsettled: &'p UnsettledKeys,
+}
+
+impl ReviewedPair {
+    /// Runs a two-way or three-way comparison.
+    pub fn new(
+        documents: Documents,
+        extra: ExtraInputs,
+        remote: Option<Rc<Document>>,
+        mut options: Options,
+    ) -> ReviewedPair {
+        if documents.excerpt.as_deref().is_some_and(Excerpt::has_old_inputs) {
+            options.old_is.get_or_insert(OldIs::Inputs);
+        }
+        ReviewedPair::compare(documents, extra, remote, options, None)
+    }
+
+    /// The same comparison, with the secrets and credentials of all objects of its input.
+    #[must_use]
+    pub fn with_secrets(self, secrets: &Rc<SecretTexts>) -> ReviewedPair {
+        let resource = Rc::into_inner(self.resource).expect("no report has read the resource yet");
+        ReviewedPair { resource: Rc::new(resource.with_secrets(secrets, 0)), ..self }
+    }
+
+    /// Compares the same documents again, with the same rules and the facts of an inferred type.
+    #[must_use]
+    pub fn as_type(&self, name: &str, unsettled: &UnsettledKeys) -> ReviewedPair {
+        let options =
+            Options { r#type: Some(name.to_owned()), ..Options::clone(&self.resource.decision().options) };
+        let inference = Inference { untyped: self, unsettled };
+        ReviewedPair::compare(self.inputs.clone(), ExtraInputs::default(), None, options, Some(inference))
+    }
+
+    /// The action according to the provider facts alone.
+    pub fn action_without_rules(&self) -> Action {
+        let options =
+            Options { replace_on_changes: Vec::new(), ..Options::clone(&self.resource.decision().options) };
+        ReviewedPair::compare(self.inputs.clone(), ExtraInputs::default(), None, options, None)
+            .outcome
+            .verdict
+            .action
+    }
+
+    /// Aligns the documents, collects the rules that apply to them, and decides the outcome. `inference` is
+    /// given if the type in the options was inferred.
+    fn compare(
+        documents: Documents,
+        extra: ExtraInputs,
+        remote: Option<Rc<Document>>,
+        options: Options,
+        inference: Option<Inference>,
+    ) -> ReviewedPair {
+        let lists = list_mode(&extra, remote.is_some(), &options);
+        let type_warning = type_without_facts(&extra, &options);
+        let (provider_answers, update_outputs) =
+            ProviderAnswers::read(extra.provider_diff, extra.update_outputs, limits(options.limits));
+        let inputs = Documents { update_outputs, ..documents };
+
+        let rules = match inference {
+            Some(inference) => Rc::clone(&inference.untyped.rules),
+            None => PairRules::new(extra.rules, options.r#type.as_deref()),
+        };
+        let (aligned, mut facts) = align_inputs(&inputs, &rules.rules, &options, lists);
+        let [old, new] = aligned.documents.clone();
+        let documents = Documents { old, new, ..inputs.clone() };
+
+        let excerpt = inputs.excerpt.as_deref();
+        let (marked, state_search) = marked_secrets(&inputs, &aligned, remote.is_some());
+
+        let users_rules = with_stream_secrets(with_object_rules(&rules.rules, &inputs), &inputs);
+        let (in_force, manifest_note) = ignore_server_fields(
+            with_excerpt_rules(with_moved_rules(&users_rules, &aligned, &marked), excerpt),
+            [&documents.old, &documents.new],
+            remote.as_deref(),
+            excerpt.and_then(Excerpt::kubernetes_name).is_some(),
+        );
+        let in_force = with_provider_rules(
+            in_force,
+            facts.as_mut(),
+            &aligned,
+            remote.as_deref(),
+            &options,
+            inference,
+            FactScope::of(&documents, &aligned),
+        );
+
+        let plan_metadata = match remote {
+            Some(_) => PlanMetadata::default(),
+            None => metadata_with_undisplayed_keys(&marked, &aligned),
+        };
+        let plan_metadata = PlanMetadata { wrapper_kind: aligned.wrapper_kind, ..plan_metadata };
+        let plan_metadata = Rc::new(with_excerpt_metadata(plan_metadata, excerpt, &aligned, &rules.rules));
+        let decision =
+            Rc::new(ResourceDecision::with_lists(&documents, in_force, options, plan_metadata, lists));
+        let three_way = remote.map(|remote| ThreeWay::new(&documents, &decision, remote));
+        let outcome = resource_outcome(&documents, &decision, three_way.as_ref(), &provider_answers);
+
+        let originals = aligned.is_changed().then_some(&inputs);
+        let reviewed = reviewed_resource(documents, decision, three_way, originals, state_search);
+
+        ReviewedPair {
+            resource: Rc::new(reviewed),
+            outcome,
+            inputs,
+            aligned,
+            rules,
+            provider_answers,
+            manifest_note,
+            type_warning,
+            facts,
+            is_type_inferred: inference.is_some(),
+        }
+    }
+
+    /// The report's resource.
+    pub fn outcome(&self) -> &Resource {
+        &self.outcome
+    }
+
+    pub fn facts(&self) -> Option<&AppliedFacts> {
+        self.facts.as_ref()
+    }
+
+    pub fn is_type_inferred(&self) -> bool {
+        self.is_type_inferred
+    }
+
+    pub fn aligned(&self) -> &AlignedPair {
+        &self.aligned
+    }
+
+    /// Whether the user's rules or options declare which keys force replacement.
+    pub fn has_cost_rules(&self) -> bool {
+        self.has_rules_from(Cost::Mutable)
+    }
+
+    /// Whether the user's rules or options give a key at least this cost. If no type is stated, at least one
+    /// such rule must match a key, because the rules may have been written for another resource.
+    pub fn has_rules_from(&self, lowest: Cost) -> bool {
+        let decision = self.resource.decision();
+        if !decision.has_rules_from(lowest) {
+            return false;
+        }
+
+        let is_type_stated =
+            !self.is_type_inferred && decision.options.r#type.as_ref().is_some_and(|name| !name.is_empty());
+        if is_type_stated || !decision.options.replace_on_changes.is_empty() {
+            return true;
+        }
+
+        let is_cost = |rule: &&Rc<Rule>| rule.is_users_cost_from(lowest);
+        let unused = RuleUsage::new(&decision.sites.differences, &self.resource.documents.new).unused;
+        decision.sites.differences.rules().rules().iter().filter(is_cost).count()
+            > unused.iter().filter(is_cost).count()
+    }
+
+    /// Whether no type is given, and neither a `Diff` response nor a remote state determines the action.
+    pub fn is_untyped(&self) -> bool {
+        self.resource.decision().options.r#type.is_none()
+            && self.aligned.stated.is_none()
+            && is_at_top_level(&self.inputs)
+            && self.inputs.excerpt.as_ref().is_none_or(|excerpt| excerpt.object_key.is_none())
+            && self.outcome.happens.is_none()
+            && !self.resource.has_three_sides()
+    }
+
+    /// Maps a finding's path back to the new document as it was before alignment.
+    pub fn path_in_new(&self, path: &Path) -> Path {
+        self.aligned.path_in_new(path)
+    }
+
+    pub fn coverage(&self) -> Coverage {
+        let stated =
+            self.aligned.stated.clone().or_else(|| stated_type([&self.inputs.old, &self.inputs.new]));
+        let stated = stated.map(|stated| stated.name);
+        Coverage {
+            has_cost_rules: self.has_cost_rules(),
+            ..coverage(&self.resource, stated.as_deref(), self.facts.as_ref())
+        }
+    }
+
+    /// The rules that provider facts add to the user's.
+    pub fn fact_rules(&self) -> Vec<WrittenRule> {
+        let rules = self.resource.decision().sites.differences.rules().rules().iter();
+        // Omit conditional costs: they apply to these values only, so they cannot be reused as rules.
+        let forced: Vec<&Path> = self.facts.iter().flat_map(AppliedFacts::forced_by_condition).collect();
+        let is_conditional = |rule: &Rule| {
+            let is_namespace = rule.pattern.keys().eq(["metadata", "namespace"]);
+            rule.words.len() == 1
+                && rule.words[0].word.cost().is_some()
+                && (is_namespace || forced.contains(&&rule.pattern))
+        };
+        let written =
+            rules.filter(|rule| rule.source.is_some() && !is_conditional(rule)).map(|rule| WrittenRule {
+                path: rule.pattern.to_string(),
+                words: rule.words.iter().map(ToString::to_string).collect(),
+            });
+        written.collect()
+    }
+
+    /// The documents as they were given.
+    pub fn documents(&self) -> &Documents {
+        &self.inputs
+    }
+
+    /// Contents of the secret values of all sides.
+    pub fn secret_texts(&self) -> &Rc<SecretTexts> {
+        &self.resource.explained.display.secret_texts
+    }
+
+    pub fn resource(&self) -> Rc<ReviewedResource> {
+        Rc::clone(&self.resource)
+    }
+
+    /// Returns the diagnostics for all inputs.
+    pub fn diagnostics(&self) -> Vec<Diagnostic> {
+        let ReviewedResource { documents, three_way, .. } = &*self.resource;
+        let three_way = three_way.as_ref();
+        let decision = self.resource.decision();
+
+        // A rule that matches nothing here is not reported as unused if this is one object of a stream, as
+        // another may use it. Nor is the copy of a rule for a moved path, which has no span.
+        let may_match_elsewhere = |rule: &Rule| {
+            let is_moved_copy = self.aligned.is_changed() && rule.span == Span::default();
+            is_moved_copy || self.inputs.stream == Some(StreamPart::Object)
+        };
+        let mut usage = self.rule_usage();
+        let mistakes = rule_mistakes(&decision.sites, &usage.unused, &may_match_elsewhere);
+        usage.unused.retain(|rule| !may_match_elsewhere(rule));
+        let rules = decision.sites.differences.rules();
+        let unused = unused_notes(&usage.unused, rules, [&documents.old, &documents.new]);
+        let mut all = self.rules.diagnostics(rules, unused, mistakes);
+        all.extend(decision.diagnostics(documents, three_way, &usage.computed_and_set));
+        all.extend(first_document_warning(documents));
+        all.extend(documents.excerpt.iter().flat_map(|excerpt| excerpt_diagnostics(excerpt)));
+
+        let manifest_note = self.manifest_note.clone().map(|note| (Input::Old, note));
+        for (input, note) in self.aligned.notes.iter().cloned().chain(manifest_note) {
+            all.extend(diagnostics(vec![note], input, documents.old.source()));
+        }
+        all.extend(diagnostics(
+            Vec::from_iter(self.type_warning.clone()),
+            Input::New,
+            documents.new.source(),
+        ));
+
+        all.extend(self.provider_answers.diagnostics(documents, decision));
+        let override_problems = match three_way {
+            Some(three_way) => three_way.option_problems.clone(),
+            None => decision.unused_overrides(),
+        };
+        all.extend(diagnostics(override_problems, Input::Remote, documents.new.source()));
+        all.extend(three_way.into_iter().flat_map(remote_diagnostics));
+
+        let unsent = update_body::problem(self.outcome.update_body.as_ref());
+        all.extend(diagnostics(Vec::from_iter(unsent), Input::New, documents.new.source()));
+        all
+    }
+
+    /// A rule is unused only if it matches in neither the local changes nor the drift.
+    fn rule_usage(&self) -> RuleUsage {
+        let ReviewedResource { documents, three_way, .. } = &*self.resource;
+        let mut usage = RuleUsage::new(&self.resource.decision().sites.differences, &documents.new);
+
+        if let Some(drift) = three_way.as_ref().and_then(|three_way| three_way.drift.as_ref()) {
+            let drift_usage = RuleUsage::new(&drift.sites.differences, &documents.new);
+            usage.unused.retain(|rule| drift_usage.unused.iter().any(|other| Rc::ptr_eq(other, rule)));
+        }
+
+        usage.unused.retain(|rule| !is_used_in_stream(rule, &self.rules.rules, &self.inputs));
+
+        if self.inputs.excerpt.is_some() {
+            // The lines that an excerpt omits may match any rule, so report none as unused.
+            usage.unused.clear();
+        } else if self.aligned.is_changed() {
+            // If alignment moved a rule's path, the rule applies through a copy, so do not report
+            // it as unused.
+            usage.unused.retain(|rule| self.aligned.moved(&rule.pattern).is_empty());
+        }
+        usage
+    }
+}
+
+/// Builds the report's resource. A three-way comparison overrides the two-way verdict and counts.
+fn resource_outcome(
+    documents: &Documents,
+    decision: &ResourceDecision,
+    three_way: Option<&ThreeWay>,
+    provider_answers: &ProviderAnswers,
+) -> Resource {
+    let mut resource = decision.resource(documents);
+    resource.happens =
+        provider_answers.stated(documents, decision).map(|stated| stated.happens(Certainty::Definite));
+
+    if let Some(three_way) = three_way {
+        resource.plain = decision.at_least_minimum(three_way.plain_outcome(documents));
+        resource.counts = three_way.counts(documents, resource.counts);
+        resource.verdict =
+            three_way.verdict(decision.at_least_minimum(three_way.outcome(documents)), resource.verdict);
+    }
+
+    if resource.verdict.action == Action::Update {
+        let mask = UpdateMask::new(&decision.options);
+        let changed = match three_way {
+            Some(three_way) => three_way.changed_paths(),
+            None => decision.changed_paths(|property| mask.names_nested_path(property)),
+        };
+        resource.update_body = Some(update_body(&changed, &documents.new, &mask));
+    }
+    resource
+}
+
+/// Aligns the two documents where possible, and looks up the provider facts for their type.
+fn align_inputs(
+    inputs: &Documents,
+    rules: &Rules,
+    options: &Options,
+    lists: ListMode,
+) -> (AlignedPair, Option<AppliedFacts>) {
+    let mut aligned =
+        AlignedPair::unchanged([Rc::clone(&inputs.old), Rc::clone(&inputs.new)], limits(options.limits));
+    aligned.stated =
+        inputs.excerpt.as_deref().and_then(Excerpt::kubernetes_name).map(KubernetesName::stated_type);
+
+    // `lists` is `Positions` if another input, such as a remote state or an update mask, refers to the
+    // original paths. Do not align then, because that would move them.
+    let may_align = lists == ListMode::Shifts && !inputs.identical && is_at_top_level(inputs);
+    if may_align && inputs.may_be_labeled {
+        aligned.remove_labels(rules, options);
+    }
+
+    let facts = options
+        .facts
+        .as_ref()
+        .and_then(|lookup| aligned.align(lookup, options.r#type.as_deref(), rules, may_align));
+    (aligned, facts)
+}
+
+/// The secrets that the inputs mark as sensitive, and which documents must still be searched before display.
+fn marked_secrets(
+    inputs: &Documents,
+    aligned: &AlignedPair,
+    has_remote: bool,
+) -> (Vec<StateSecret>, StateSearch) {
+    if inputs.identical && !has_remote {
+        return (Vec::new(), StateSearch::Skip);
+    }
+
+    let mut marked = state_secrets(&inputs.old);
+    marked.extend(state_secrets(&inputs.new));
+    let search = if marked.is_empty() && !aligned.is_changed() {
+        StateSearch::OtherDocuments
+    } else {
+        StateSearch::All
+    };
+    (marked, search)
+}
+
+/// Adds the rules from the type's facts. If the type is unknown or only inferred, also adds the secrets of the types
+/// that fit the documents.
+fn with_provider_rules(
+    mut rules: Rc<Rules>,
+    facts: Option<&mut AppliedFacts>,
+    aligned: &AlignedPair,
+    remote: Option<&Document>,
+    options: &Options,
+    inference: Option<Inference>,
+    scope: FactScope,
+) -> Rc<Rules> {
+    let [old, new] = &aligned.documents;
+    let documents: Vec<&Document> = [&**old, &**new].into_iter().chain(remote).collect();
+    let is_type_uncertain = facts.is_none() || inference.is_some();
+
+    if let Some(applied) = facts {
+        rules = with_fact_rules(&rules, applied, &documents, inference, scope);
+    }
+    if is_type_uncertain && let Some(lookup) = &options.facts {
+        rules = with_fitting_secrets(rules, lookup, &documents);
+    }
+    rules
+}
+
+/// Hides the secrets whose keys are sensitive too, at both their original and their aligned paths.
+fn metadata_with_undisplayed_keys(marked: &[StateSecret], aligned: &AlignedPair) -> PlanMetadata {
+    let paths = marked
+        .iter()
+        .filter(|secret| secret.redacts_keys)
+        .flat_map(|secret| aligned.moved(&secret.pattern).into_iter().chain([secret.pattern.clone()]));
+    PlanMetadata { undisplayed: paths.collect(), ..PlanMetadata::default() }
+}
+
+/// Warns about the first document that contains a literal `[secret]` or several resources.
+fn first_document_warning(documents: &Documents) -> Option<Diagnostic> {
+    let sides = [(&documents.old, Input::Old), (&documents.new, Input::New)];
+    sides.into_iter().zip(documents.are_objects).find_map(|((document, input), is_object)| {
+        let mut warning =
+            if is_object { literal_mask_warning(document) } else { many_resources_warning(document) }?;
+        if let Some(StreamPart::Unpaired(obstacle)) = documents.stream {
+            warning = warning.with_note(obstacle.note());
+        }
+        diagnostics(vec![warning], input, document.source()).pop()
+    })
+}
+
+/// Which of the rules from provider facts apply.
+#[derive(Clone, Copy)]
+enum FactScope {
+    All,
+    /// The object is known to keep its name, so `metadata.name` forces nothing.
+    WithoutName,
+    /// The documents could not be aligned, or the API server itself has answered.
+    OnlySecrets,
+}
+
+impl FactScope {
+    fn of(documents: &Documents, aligned: &AlignedPair) -> FactScope {
+        if aligned.has_note(Code::ShapesDiffer)
+            || documents.excerpt.as_deref().is_some_and(Excerpt::is_accepted)
+        {
+            FactScope::OnlySecrets
+        } else if has_moved_name(documents) {
+            FactScope::WithoutName
+        } else {
+            FactScope::All
+        }
+    }
+}
+
+/// Adds the rules derived from provider facts.
+fn with_fact_rules(
+    rules: &Rules,
+    applied: &mut AppliedFacts,
+    documents: &[&Document],
+    inference: Option<Inference>,
+    scope: FactScope,
+) -> Rc<Rules> {
+    let mut of_facts = applied.apply(documents, rules);
+    if let Some(inference) = inference {
+        inference.unsettled.withdraw_from(&mut of_facts, &applied.facts);
+    }
+    match scope {
+        FactScope::All => {}
+        FactScope::WithoutName => of_facts.retain(|rule| !rule.pattern.keys().eq(["metadata", "name"])),
+        FactScope::OnlySecrets => {
+            for rule in &mut of_facts {
+                *rule = rule.keeping(&|term| term.word == Word::Scope(Scope::Secret));
+            }
+        }
+    }
+    combined_rules(rules, of_facts)
+}
+
+/// Warns if a type is given without rules or provider facts, since the caller probably expects it to be recognized.
+fn type_without_facts(extra: &ExtraInputs, options: &Options) -> Option<Problem> {
+    if extra.rules.is_some() || options.facts.is_some() {
+        return None;
+    }
+    let name = options.r#type.as_deref().filter(|name| !name.is_empty())?;
+    let message = format!("neither rules nor provider facts say which keys of `{name}` force replacement");
+    Some(Problem::new(Code::TypeWithoutFacts, message, None))
+}
+
+fn literal_mask_warning(object: &Document) -> Option<Problem> {
+    let mask = object.descendants(object.root()).find(|node| pulumi_value::is_literal_mask(object, *node))?;
+    let message = "the string \"[secret]\" is compared as it is, because it is part of an object";
+    let problem = Problem::new(Code::LiteralMask, message, object.span(mask));
+    Some(problem.with_note("If it stands for a redacted value, pass the document as JSON text."))
+}
+
+/// Extra inputs and path options refer to elements by index, so they require a positional comparison.
+fn list_mode(extra: &ExtraInputs, has_remote: bool, options: &Options) -> ListMode {
+    let has_answers = extra.provider_diff.is_some() || extra.update_outputs.is_some();
+    let has_paths = options.update_mask.is_some()
+        || !options.excluded_from_update.is_empty()
+        || !options.overrides.is_empty();
+    if has_remote || has_answers || has_paths { ListMode::Positions } else { ListMode::Shifts }
+}
+
+/// Copies each rule to the paths to which alignment moved its values. Alignment may drop the inputs' sensitivity
+/// marks, so those become `secret` rules at the new paths.
+fn with_moved_rules(rules: &Rc<Rules>, aligned: &AlignedPair, marked: &[StateSecret]) -> Rc<Rules> {
+    if !aligned.is_changed() {
+        return Rc::clone(rules);
+    }
+    let secret = vec![Term::new(Word::Scope(Scope::Secret), "")];
+    let existing = rules.rules().iter().map(|rule| (rule.pattern.clone(), &rule.words));
+    let copies = existing
+        .chain(marked.iter().map(|marked| (marked.pattern.clone(), &secret)))
+        .flat_map(|(pattern, words)| aligned.moved(&pattern).into_iter().map(|moved| (moved, words.clone())));
+    Rc::new(Rules::clone(rules).before(copies))
+}
+
+/// The documents to search for sensitivity marks.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum StateSearch {
+    Skip,
+    /// The old and new documents are already known to have none.
+    OtherDocuments,
+    All,
+}
+
+/// Bundles a decision with the context for displaying it. `originals` are the documents before alignment, if it
+/// changed them.
+fn reviewed_resource(
+    documents: Documents,
+    decision: Rc<ResourceDecision>,
+    three_way: Option<ThreeWay>,
+    originals: Option<&Documents>,
+    state_search: StateSearch,
+) -> ReviewedResource {
+    let other_documents = [
+        three_way.as_ref().map(|three_way| &three_way.remote),
+        documents.update_outputs.as_ref(),
+        originals.map(|originals| &originals.old),
+        originals.map(|originals| &originals.new),
+    ];
+    let display = display_context(&documents, &other_documents, state_search, &decision);
+
+    ReviewedResource {
+        documents,
+        explained: ExplainedDecision::new(decision, display),
+        three_way,
+        changes: None,
+        type_facts: None,
+        first_finding: 0,
+        cache: ReviewCache::default(),
+    }
+}
+
+/// Collects the secrets of all documents.
+fn display_context(
+    documents: &Documents,
+    other_documents: &[Option<&Rc<Document>>],
+    state_search: StateSearch,
+    decision: &ResourceDecision,
+) -> DisplayContext {
+    let searches_state = state_search != StateSearch::Skip;
+    let mut lacks_state_secrets = searches_state;
+    let rules = decision.sites.differences.rules();
+    let unread = documents.excerpt.as_ref().map(|excerpt| unread_secrets(excerpt, rules));
+    let mut texts = unread.unwrap_or_default();
+
+    let compared =
+        [&documents.old, &documents.new].map(|document| (document, state_search == StateSearch::All));
+    let others = other_documents.iter().flatten().map(|document| (*document, searches_state));
+    let all = compared.into_iter().chain(others);
+    for (document, needs_search) in all.clone() {
+        texts.add_listed(document, &decision.plan_metadata.secrets, None);
+        if !needs_search || !may_have_state_secrets(document) {
+            texts.add_of(document, rules);
+            continue;
+        }
+
+        lacks_state_secrets = false;
+        if documents.excerpt.is_none() {
+            texts.add_except_settings(document, rules);
+        } else {
+            // In an excerpt, mask even the secret values that look like plain settings: the omitted lines may
+            // use one as a credential.
+            texts.add_of(document, rules);
+            texts.add_state(document);
+        }
+    }
+    for (document, _) in all {
+        texts.add_reused_settings(document);
+    }
+
+    DisplayContext { secret_texts: Rc::new(texts), lacks_state_secrets, ..DisplayContext::default() }
+}

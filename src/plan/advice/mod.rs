@@ -1,0 +1,20 @@
+//! Advises on a planned change, or on two documents. Advice is plain data, which the package words for the user's tool.
+//!
+//! Each function in `rules` recognizes one [`Situation`], and `rank` selects among what they find. Outputs print the advice that
+//! is marked `primary`, and select nothing themselves.
+
+mod attributes;
+mod components;
+mod edit;
+mod ignore_paths;
+mod ordinary;
+mod plan_advice;
+mod rank;
+mod related_changes;
+mod review;
+mod rules;
+pub mod situation;
+mod subject;
+mod unconfirmed;
+
+pub use plan_advice::PlanAdvice;

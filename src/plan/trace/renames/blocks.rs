@@ -1,0 +1,240 @@
+//! Writes renames as `moved` blocks that Terraform accepts. One block covers a whole module or resource where possible.
+
+use super::matching::Matching;
+use super::objects::{Index, Objects, add, in_stack};
+use crate::model::{AddressPart, ConfigSyntax, ResourceChange, Section, address_of, address_parts};
+use crate::plan::trace::id::{ChangeId, with_ids};
+use crate::schema::{Action, AddressMove, Event, MoveDoubt};
+use std::cell::OnceCell;
+
+/// Two module paths without the modules that both end with.
+pub fn differing_modules(from: &str, to: &str) -> (String, String) {
+    let (from, to) = (address_parts(from), address_parts(to));
+    // Round down to whole modules, each of which is two parts: `module` and its name.
+    let shared = shared_end(&from, &to) / 2 * 2;
+    (address_of(&from[..from.len() - shared]), address_of(&to[..to.len() - shared]))
+}
+
+fn shared_end(from: &[AddressPart], to: &[AddressPart]) -> usize {
+    from.iter().rev().zip(to.iter().rev()).take_while(|(one, other)| one == other).count()
+}
+
+/// The moves of a whole module or resource that would take one address to the other, widest first.
+///
+/// For `module.a[0].db.main` and `module.b[0].db.main`, they are `module.a` to `module.b`, and then `module.a[0]` to `module.b[0]`.
+fn enclosing_moves(from: &str, to: &str) -> Vec<AddressMove> {
+    let (from, to) = (address_parts(from), address_parts(to));
+    let max_cut = shared_end(&from, &to).min(from.len().min(to.len()).saturating_sub(2));
+
+    // Cut off the shared end, longest first. A module or a resource is two parts.
+    let mut moves = Vec::new();
+    for cut in (0..=max_cut / 2).rev().map(|pairs| pairs * 2) {
+        let [from, to] = [&from, &to].map(|parts| &parts[..parts.len() - cut]);
+        let (Some(old), Some(new)) = (from.last(), to.last()) else { break };
+        let has_same_key = old.instance == new.instance && !old.instance.is_empty();
+
+        let [from, to] = [from, to].map(address_of);
+        if has_same_key {
+            let [from, to] = [&from, &to].map(|address| without_last_key(address).to_owned());
+            moves.push(AddressMove { from, to });
+        }
+        if cut > 0 {
+            moves.push(AddressMove { from, to });
+        }
+    }
+    moves
+}
+
+pub fn without_last_key(address: &str) -> &str {
+    let key = address_parts(address).last().map_or(0, |part| part.instance.len());
+    &address[..address.len() - key]
+}
+
+/// The state that a move starts from.
+pub struct Blocks<'o> {
+    objects: &'o Objects<'o>,
+    /// The changes by stack and each address that includes them.
+    inside: OnceCell<Index>,
+    /// By a wider move, the objects that it covers. Empty if it is not possible.
+    wholes: Index,
+}
+
+impl<'o> Blocks<'o> {
+    pub fn new(objects: &'o Objects<'o>) -> Blocks<'o> {
+        Blocks { objects, inside: OnceCell::new(), wholes: Index::default() }
+    }
+
+    fn inside(&self, beside: &ResourceChange, address: &str) -> &[ChangeId] {
+        let index = self.inside.get_or_init(|| {
+            let mut index = Index::default();
+            for (number, change) in
+                with_ids(self.objects.changes()).filter(|(_, each)| each.section.has_resources())
+            {
+                for address in change.previous_address.iter().chain([&change.address]) {
+                    let parts = address_parts(address);
+                    for prefix in (2..=parts.len()).map(|length| address_of(&parts[..length])) {
+                        add(&mut index, in_stack(change, without_last_key(&prefix)), number);
+                        add(&mut index, in_stack(change, &prefix), number);
+                    }
+                }
+            }
+            index
+        });
+        index.get(&in_stack(beside, address)).map_or(&[], Vec::as_slice)
+    }
+
+    /// Terraform moves objects before it refreshes them, so one that drifted away is still in state.
+    fn is_in_state(&self, index: ChangeId) -> bool {
+        !matches!(self.objects.action(index), Some(Action::Create | Action::Read))
+    }
+
+    /// Why Terraform would reject or ignore the move of one object.
+    pub fn obstacle(&self, object: ChangeId, slot: ChangeId) -> Option<MoveDoubt> {
+        let [from, to] = [object, slot].map(|index| &self.objects.changes()[index]);
+        if from.printed.is_redacted || to.printed.is_redacted {
+            return Some(MoveDoubt::MaskedValues);
+        }
+        if from.tool.syntax != ConfigSyntax::Blocks {
+            return None;
+        }
+
+        let is_rename = self.is_rename(object, slot);
+        if from.previous_address.is_some() && !(is_rename && implied_move(from).is_some()) {
+            return Some(MoveDoubt::AlreadyMoved);
+        }
+        if !is_rename {
+            return to.previous_address.is_some().then_some(MoveDoubt::AlreadyMoved);
+        }
+
+        let at_target = if moves_whole(from, to) {
+            self.inside(to, &to.address)
+        } else {
+            self.objects.at(to, &to.address)
+        };
+        if at_target.iter().any(|index| self.is_in_state(*index)) {
+            return Some(MoveDoubt::TargetExists);
+        }
+        self.is_source_declared(object, slot).then_some(MoveDoubt::SourceDeclared)
+    }
+
+    /// Whether a `moved` block would fail with "Moved object still exists".
+    pub fn is_source_declared(&self, object: ChangeId, slot: ChangeId) -> bool {
+        let [from, to] = [object, slot].map(|index| &self.objects.changes()[index]);
+        from.tool.syntax == ConfigSyntax::Blocks
+            && self.is_rename(object, slot)
+            && moves_whole(from, to)
+            && !is_removed(from)
+    }
+
+    fn is_rename(&self, object: ChangeId, slot: ChangeId) -> bool {
+        self.objects.action(object) == Some(Action::Delete)
+            && self.objects.action(slot) == Some(Action::Create)
+    }
+
+    /// The widest move that includes an object, with all the objects that it covers.
+    pub fn widest(
+        &mut self,
+        matching: &Matching,
+        object: ChangeId,
+        slot: ChangeId,
+    ) -> Option<(AddressMove, &[ChangeId])> {
+        let [old, new] = [object, slot].map(|index| &self.objects.changes()[index]);
+        // Move whole modules or resources only in Terraform-style configuration, and only if the input lists
+        // the unchanged resources too. An omitted one could be under either address.
+        if old.tool.syntax != ConfigSyntax::Blocks
+            || self.objects.inputs.plan.stacks[old.stack].omits_unchanged
+        {
+            return None;
+        }
+
+        for whole in enclosing_moves(&old.address, &new.address) {
+            let key = in_stack(old, &format!("{}\n{}", whole.from, whole.to));
+            if !self.wholes.contains_key(&key) {
+                let covered = self.covered(matching, old, &whole);
+                self.wholes.insert(key.clone(), covered);
+            }
+            if !self.wholes[&key].is_empty() {
+                return Some((whole, &self.wholes[&key]));
+            }
+        }
+        None
+    }
+
+    /// The objects under `from`, if all of them go to the same relative address under `to`, and nothing else does. Otherwise empty.
+    /// `beside` is any change in the same stack.
+    fn covered(
+        &self,
+        matching: &Matching,
+        beside: &ResourceChange,
+        AddressMove { from, to }: &AddressMove,
+    ) -> Vec<ChangeId> {
+        let changes = self.objects.changes();
+        let length = address_parts(from).len();
+        let is_instance = from.ends_with(']') || to.ends_with(']');
+
+        let moves_along = |object: &ChangeId| {
+            let change = &changes[*object];
+            // A module instance is also gone if a resource directly in it is removed although still
+            // configured.
+            let is_innermost = address_parts(&change.address).len() == length + 2;
+            let is_instance_gone = is_instance && is_innermost && change.written.is_some();
+            let is_gone = change.terraform.declared_parts < length || is_instance_gone;
+            let slot = matching.destination[*object].filter(|slot| slot.doubt.is_none() || slot.has_siblings);
+            let rest = slot.and_then(|slot| changes[slot.change].address.strip_prefix(to));
+            is_gone
+                && is_removed(change)
+                && change.previous_address.is_none()
+                && rest.is_some()
+                && rest == change.address.strip_prefix(from)
+        };
+
+        let is_free = |slot: &ChangeId| {
+            let object = matching.origin[*slot].filter(|object| object.doubt.is_none());
+            !self.is_in_state(*slot)
+                && object.is_none_or(|object| {
+                    changes[object.change].address.strip_prefix(from)
+                        == changes[*slot].address.strip_prefix(to)
+                })
+        };
+
+        let objects = self.inside(beside, from).iter().copied();
+        let objects: Vec<ChangeId> =
+            objects.filter(|object| changes[*object].section == Section::Planned).collect();
+        if objects.iter().all(moves_along) && self.inside(beside, to).iter().all(is_free) {
+            objects
+        } else {
+            Vec::new()
+        }
+    }
+
+    /// Terraform moves `x` to `x[0]` and back by itself, but only while no block mentions that resource.
+    pub fn implied(&self, object: ChangeId, slot: ChangeId) -> Vec<AddressMove> {
+        let changes = self.objects.changes();
+        let first = [object, slot].into_iter().flat_map(|index| {
+            let resource = without_last_key(&changes[index].address);
+            [resource.to_owned(), format!("{resource}[0]")]
+                .map(|address| self.objects.at(&changes[index], &address))
+        });
+        let planned =
+            first.flatten().map(|index| &changes[*index]).filter(|change| change.section == Section::Planned);
+        planned.filter_map(implied_move).collect()
+    }
+}
+
+/// Without a key on either side, a block moves the whole resource.
+fn moves_whole(from: &ResourceChange, to: &ResourceChange) -> bool {
+    !from.address.ends_with(']') && !to.address.ends_with(']')
+}
+
+/// Whether an object is deleted because its block or module instance is gone, rather than its own instance key.
+fn is_removed(change: &ResourceChange) -> bool {
+    let reasons = change.stated.iter().flat_map(|stated| &stated.reasons);
+    let mut events = reasons.filter_map(|reason| change.tool.reasons.iter().find(|(name, _)| name == reason));
+    events.all(|(_, event)| *event == Event::Removed)
+}
+
+fn implied_move(change: &ResourceChange) -> Option<AddressMove> {
+    let (from, to) = (change.previous_address.as_ref()?, &change.address);
+    (from.strip_suffix("[0]") == Some(to) || to.strip_suffix("[0]") == Some(from))
+        .then(|| AddressMove { from: from.clone(), to: to.clone() })
+}

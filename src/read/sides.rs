@@ -1,0 +1,84 @@
+//! Splits a document that holds both sides of a change.
+
+use super::dispatch;
+use super::labeled::labeled_sides;
+use super::parsing;
+use super::tools::pulumi::urn;
+use super::tools::terraform::lone_change::is_change;
+use crate::schema::Confidence;
+use json_diff::json::Limits;
+use resource_diff::syntax::cursor::Cursor;
+use serde::Serialize;
+
+/// The keys of the old and the new side: in a custom resource event, in a generic change, in a Pulumi provider's request, and in a
+/// tool's own list.
+const SIDE_KEYS: [[&str; 2]; 4] = [EVENT_KEYS, ["before", "after"], REQUEST_KEYS, ENTRY_KEYS];
+pub(super) const REQUEST_KEYS: [&str; 2] = ["olds", "news"];
+const ENTRY_KEYS: [&str; 2] = ["old", "new"];
+const EVENT_KEYS: [&str; 2] = ["OldResourceProperties", "ResourceProperties"];
+
+/// The other keys of a list's entry that only name it. Two documents cannot keep what the rest state, such as `action`.
+const NAMING_KEYS: [&str; 5] = ["type", "address", "urn", "name", "id"];
+
+/// Two documents, each in a syntax that a comparison reads.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct BothSides {
+    /// The old document.
+    pub old: String,
+    /// The new document.
+    pub new: String,
+    /// The resource type, if the input states one.
+    pub r#type: Option<String>,
+    /// Whether the old side is known to hold inputs, as in a custom resource event.
+    pub has_old_inputs: bool,
+}
+
+/// Returns the two sides of a custom resource event, of an object with `before` and `after`, `olds` and `news` or `old` and
+/// `new`, or of text that labels them `old` and `new`.
+///
+/// Terraform's `change` object is read as a plan instead, because its sides would lose their marks.
+pub fn split_sides(input: Vec<u8>) -> Option<BothSides> {
+    let labeled = std::str::from_utf8(&input).ok().and_then(labeled_sides).map(|[old, new]| BothSides {
+        old: old.to_owned(),
+        new: new.to_owned(),
+        r#type: None,
+        has_old_inputs: false,
+    });
+    members_of(input).or_else(|| labeled.filter(BothSides::are_resources))
+}
+
+impl BothSides {
+    /// Templates and states hold many resources, whose deletion a comparison of two documents would miss.
+    fn are_resources(&self) -> bool {
+        [&self.old, &self.new]
+            .into_iter()
+            .all(|side| dispatch::detect(side.clone().into_bytes()).confidence == Confidence::None)
+    }
+}
+
+/// The sides that are members of one object.
+fn members_of(input: Vec<u8>) -> Option<BothSides> {
+    let document = parsing::read(input, Limits::default()).ok()?;
+    let root = Cursor::root(&document);
+    if is_change(root) || parsing::has_omissions(&document) || parsing::is_ambiguous(&document) {
+        return None;
+    }
+    let mut present = SIDE_KEYS.into_iter().filter(|keys| keys.iter().all(|key| root.has(key)));
+    let (Some(keys), None) = (present.next(), present.next()) else { return None };
+    let is_read = |key: &str| ENTRY_KEYS.contains(&key) || NAMING_KEYS.contains(&key);
+    if keys == ENTRY_KEYS && !root.members().all(|(key, _)| is_read(&key)) {
+        return None;
+    }
+
+    let sides = keys.map(|key| root.get(key));
+    if sides.iter().all(Option::is_none) || !sides.iter().flatten().all(|side| side.is_map()) {
+        return None;
+    }
+    let [old, new] = sides.map(|side| side.map_or("null", Cursor::json).to_owned());
+    let of_urn = root.text_of("urn").map(|text| urn::type_in(&text));
+    let types = [root.text_of("ResourceType"), root.text_of("type"), of_urn];
+    let r#type = types.into_iter().flatten().find(|name| name.contains(['_', ':']));
+    let sides = BothSides { old, new, r#type, has_old_inputs: keys == EVENT_KEYS };
+    (keys != ENTRY_KEYS || sides.are_resources()).then_some(sides)
+}

@@ -1,0 +1,24 @@
+//! Compares and explains one resource, whether it comes from a plan or from two documents.
+//!
+//! | Stage | Question |
+//! |---|---|
+//! | `verdict` | What differs, and which action follows from the rules? |
+//! | `equivalence` | Do two different values mean the same? |
+//! | `explain` | What causes each difference, and which rule would resolve it? |
+//! | `review` | Which findings and rows does a report show? |
+
+mod equivalence;
+mod explain;
+mod review;
+mod verdict;
+
+pub use equivalence::{KnownValue, is_generated_value, is_masked_by_service, is_timestamp};
+pub use explain::{Assessment, SideLabels};
+pub use review::{
+    AssessedDifference, DisplayContext, ExplainedDecision, FindingFilter, ProviderAnswers, ReviewCache,
+    ReviewedResource, RowFacts, clear_member_order, remote_diagnostics, secret_paths, with_unknown_members,
+};
+pub use verdict::{
+    Documents, NewIs, PairRules, PlanMetadata, PlanRules, ReadRules, ResourceDecision, StatedChanges,
+    ThreeWay, UPSTREAM_REASONS, Upstream, limits, visible_part,
+};

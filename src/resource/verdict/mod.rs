@@ -1,0 +1,27 @@
+//! Calls the engine in `resource_diff`, and adds the options, the plan's metadata and the remote state to its
+//! decision. The result is plain data; `explain` and `review` add the messages.
+//!
+//! - `resource` compares old and new, and `three_way` adds the remote state.
+//! - `plan_metadata` has the plan's metadata, and `plan_mismatch` finds where it contradicts the values.
+//! - `rule_selection` selects the rules for a resource.
+
+mod documents;
+mod option_path;
+mod plan_metadata;
+mod plan_mismatch;
+mod resource;
+mod rule_selection;
+mod secret_keys;
+mod three_way;
+mod undisplayed;
+
+pub use documents::{Documents, limits};
+pub use plan_metadata::{NewIs, PlanMetadata, PlanMismatch, UPSTREAM_REASONS, Upstream};
+pub use resource::ResourceDecision;
+pub use rule_selection::{PairRules, PlanRules, ReadRules};
+pub use secret_keys::SECRET_TESTS;
+pub use three_way::join::{JoinedDifference, ThreeNodes};
+pub use three_way::policy::{PolicyDecision, PolicyStep};
+pub use three_way::stated_changes::{StatedChanges, combined_outcome};
+pub use three_way::{FieldDecision, ThreeSides, ThreeWay};
+pub use undisplayed::{merge_undisplayed, visible_part};

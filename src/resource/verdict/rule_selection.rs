@@ -1,0 +1,185 @@
+//! Selects a resource's rules by type and, in a plan, by address.
+
+use crate::read::parsing;
+use crate::schema::diagnostics::{diagnostics, first_of};
+use crate::schema::{Diagnostic, Input};
+use json_diff::diagnostic::{Code, Problem};
+use json_diff::json::{Limits, ParseFailure, Source};
+use resource_diff::name_list::listed;
+use resource_diff::rules::{
+    ANY_TYPE, Cost, Flag, Rule, RuleTable, Rules, Scope, Term, Word, check, compile, names, type_warnings,
+};
+
+use indexmap::IndexMap;
+use json_diff::path::Path;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// The rules for a pair of documents, and their problems.
+#[derive(Default)]
+pub struct PairRules {
+    pub rules: Rc<Rules>,
+    problems: Vec<Problem>,
+    source: Source,
+}
+
+impl PairRules {
+    /// Returns the rules for a type. A provider passes the same few texts again and again, so they are compiled once.
+    pub fn new(text: Option<Vec<u8>>, type_name: Option<&str>) -> Rc<PairRules> {
+        let Some(text) = text else { return Rc::default() };
+        CACHE.with_borrow_mut(|cache| {
+            if cache.size > MAX_CACHED_BYTES + text.len() {
+                *cache = RuleCache::default();
+            }
+            let RuleCache { by_text, size } = cache;
+            let (read, compiled) = by_text.entry(text).or_insert_with_key(|text| {
+                *size += text.len();
+                (ReadRules::new(text.clone()), BTreeMap::new())
+            });
+            Rc::clone(compiled.entry(type_name.map(str::to_owned)).or_insert_with(|| {
+                let of_type = PairRules::compile(read, type_name);
+                *size += COMPILED_TYPE_BYTES + COMPILED_RULE_BYTES * of_type.rules.rules().len();
+                Rc::new(of_type)
+            }))
+        })
+    }
+
+    fn compile(ReadRules { set, source, problems }: &ReadRules, type_name: Option<&str>) -> PairRules {
+        let (mut rules, own) = compile(set, type_name);
+        let problems: Vec<Problem> = problems.iter().cloned().chain(own).collect();
+        rules.record_errors(problems.iter().chain(&check(&rules)));
+        PairRules { rules: Rc::new(rules), problems, source: source.clone() }
+    }
+
+    /// Diagnoses the rules. The problems in `unused` and `mistakes` were found by applying them.
+    pub fn diagnostics(
+        &self,
+        rules: &Rules,
+        unused: Vec<Problem>,
+        mistakes: Vec<Problem>,
+    ) -> Vec<Diagnostic> {
+        let mut problems = self.problems.clone();
+        problems.extend(check(rules));
+        problems.extend(first_of(mistakes.into_iter(), "rules look mistaken."));
+        problems.extend(first_of(unused.into_iter(), "patterns match nothing."));
+        diagnostics(problems, Input::Rules, &self.source)
+    }
+}
+
+/// Rules by address (if there are any for it), type, and the paths that a plan adds.
+type LookedUp = IndexMap<(Option<String>, String, Vec<Path>), Rc<Rules>>;
+
+/// The rules for the resources of a plan.
+pub struct PlanRules {
+    read: ReadRules,
+    looked_up: RefCell<LookedUp>,
+}
+
+impl PlanRules {
+    pub fn new(text: Option<Vec<u8>>) -> PlanRules {
+        PlanRules { read: text.map(ReadRules::new).unwrap_or_default(), looked_up: RefCell::default() }
+    }
+
+    /// The rules for a resource, in order of precedence: by address, by type, then for all types. The plan's
+    /// replace paths are `immutable`, at a lower precedence than any user rule.
+    pub fn rules(&self, address: &str, r#type: &str, replace_paths: &[Path]) -> Rc<Rules> {
+        let has_address_rules = self.read.set.named(address).next().is_some();
+        let key = (has_address_rules.then(|| address.to_owned()), r#type.to_owned(), replace_paths.to_vec());
+        if let Some(rules) = self.looked_up.borrow().get(&key) {
+            return Rc::clone(rules);
+        }
+
+        let address_rules = self.read.set.named(address);
+        let type_rules =
+            self.read.set.named(r#type).filter(|rules| rules.name != address && rules.name != ANY_TYPE);
+        let (mut rules, conflicts) =
+            Rules::new(address_rules.chain(type_rules).chain(self.read.set.named(ANY_TYPE)));
+        rules.record_errors(self.read.problems.iter().chain(&conflicts).chain(&check(&rules)));
+
+        let immutable = vec![Term::new(Word::Cost(Cost::Immutable), "")];
+        let rules = Rc::new(rules.before(replace_paths.iter().map(|path| (path.clone(), immutable.clone()))));
+        self.looked_up.borrow_mut().insert(key, Rc::clone(&rules));
+        rules
+    }
+
+    /// Whether a resource's rules also affect unchanged values, by marking them secret or stable.
+    pub fn apply_to_unchanged(&self, address: &str, r#type: &str) -> bool {
+        let speaks =
+            |rule: &Rc<Rule>| rule.has(Word::Scope(Scope::Secret)) || rule.has(Word::Flag(Flag::Stable));
+        !self.read.set.types.is_empty() && self.rules(address, r#type, &[]).rules().iter().any(speaks)
+    }
+
+    /// Diagnoses the rules. With the `used` addresses and types, rules for any others get a warning. `by_rules` has the address
+    /// and type of each resource whose action depends on rules alone.
+    pub fn diagnostics(
+        &self,
+        used: Option<&BTreeSet<&str>>,
+        by_rules: &[(&str, &str)],
+        mistakes: Vec<Problem>,
+    ) -> Vec<Diagnostic> {
+        let set = &self.read.set;
+        let mut problems = self.read.problems.clone();
+        problems.extend(first_of(mistakes.into_iter(), "rules look mistaken."));
+        for type_rules in &set.types {
+            let (rules, conflicts) = Rules::new([type_rules]);
+            problems.extend(conflicts);
+            problems.extend(check(&rules));
+        }
+
+        let mut unused = names(set).filter(|name| used.is_some_and(|used| !used.contains(name))).peekable();
+        if unused.peek().is_some() {
+            let message = format!(
+                "the rules for {} match no resource type or address in the plan",
+                listed(unused, ", ")
+            );
+            problems.push(Problem::new(Code::TypeUnused, message, None));
+        }
+
+        let types = by_rules.iter().filter(|(address, _)| set.named(address).next().is_none());
+        let types: BTreeSet<&str> = types.map(|(_, r#type)| *r#type).collect();
+        problems.extend(types.iter().flat_map(|r#type| type_warnings(set, r#type)));
+
+        diagnostics(problems, Input::Rules, &self.read.source)
+    }
+}
+
+/// A rule set with its source and its problems.
+#[derive(Default)]
+pub struct ReadRules {
+    pub set: RuleTable,
+    pub source: Source,
+    pub problems: Vec<Problem>,
+}
+
+impl ReadRules {
+    pub fn new(text: Vec<u8>) -> ReadRules {
+        match parsing::read(text, Limits::default()) {
+            Ok(document) => {
+                let (set, problems) = RuleTable::read(&document);
+                ReadRules { set, source: document.source().clone(), problems }
+            }
+            Err(ParseFailure { source, problem, .. }) => {
+                ReadRules { set: RuleTable::default(), source, problems: vec![problem] }
+            }
+        }
+    }
+}
+
+/// The cache is emptied when its texts, and a fixed charge for each compiled type and rule, exceed this.
+const MAX_CACHED_BYTES: usize = 4 << 20;
+const COMPILED_TYPE_BYTES: usize = 2048;
+const COMPILED_RULE_BYTES: usize = 32;
+
+type CompiledTypes = BTreeMap<Option<String>, Rc<PairRules>>;
+
+/// Recent rule sets, each compiled for the types that it was used with.
+#[derive(Default)]
+struct RuleCache {
+    by_text: BTreeMap<Vec<u8>, (ReadRules, CompiledTypes)>,
+    size: usize,
+}
+
+thread_local! {
+    static CACHE: RefCell<RuleCache> = RefCell::default();
+}

@@ -1,0 +1,354 @@
+//! Finds the credentials and the copies of secrets in a value and in the documents embedded in it, and replaces them.
+
+use super::generated::{generated_words, is_base64};
+use super::text::{FoundCredential, credentials};
+use crate::secrets::memo::TextMemo;
+use crate::secrets::names::{NameKind, is_secret_name};
+use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
+use json_diff::pulumi_value;
+use resource_diff::normalize::{base64_decoded, is_empty};
+use resource_diff::syntax::cursor::Cursor;
+use resource_diff::syntax::embedded::json_kind;
+use std::ops::Range;
+
+/// The nesting limit for embedded documents. Deeper ones are redacted.
+const MAX_DEPTH: u32 = 8;
+
+/// Shorter words are not decoded as Base64.
+const MIN_ENCODED: usize = 16;
+
+/// A line of Base64 that is at least this long may be continued on the next.
+const MIN_WRAPPED: usize = 40;
+
+/// Text that marks a secret in a plan, a state or a template.
+const MARKS: [&str; 2] = [pulumi_value::signature::SECRET, "NoEcho"];
+
+thread_local! {
+    /// Texts without credentials.
+    static CLEAN: TextMemo<()> = const { TextMemo::new() };
+}
+
+/// Locates known secrets in a text.
+type Copies<'s> = &'s dyn Fn(&str) -> Vec<Range<usize>>;
+
+pub struct CredentialSearch<'s> {
+    pub copies: Option<Copies<'s>>,
+    /// Takes each credential and the kind of its name, and returns its placeholder.
+    pub replace: &'s mut dyn FnMut(&str, NameKind) -> &'static str,
+}
+
+impl CredentialSearch<'_> {
+    /// Returns the JSON of a value with placeholders, or `None` if it needs none. `kind` is that of its name.
+    pub fn redacted(&mut self, document: &Document, node: NodeId, kind: NameKind) -> Option<String> {
+        self.value(document, node, kind, 0)
+    }
+
+    /// Like [`Self::redacted`], for a value inside `depth` embedded documents.
+    fn value(&mut self, document: &Document, root: NodeId, kind: NameKind, depth: u32) -> Option<String> {
+        let mut edits = Vec::new();
+        let mut pending = vec![(root, kind)];
+
+        while let Some((node, kind)) = pending.pop() {
+            let replacement = match document.kind(node) {
+                NodeKind::String if pulumi_value::is_unknown(document, node) => None,
+                _ if is_empty(document, node) => None,
+                _ if kind == NameKind::Data
+                    || pulumi_value::is_declared_secret(document, node)
+                    || pulumi_value::is_literal_mask(document, node) =>
+                {
+                    Some((self.replace)(document.raw(node), NameKind::Related).to_owned())
+                }
+                NodeKind::Map => {
+                    for member in document.members(node) {
+                        let key = document.str(member.key);
+                        if let Some(key) = self.text(&key, depth) {
+                            edits.push((document.span(member.key), json::quoted(&key)));
+                        }
+                        pending.push((member.value, kind.member_in(document, node, &key)));
+                    }
+                    None
+                }
+                NodeKind::List => {
+                    pending.extend(
+                        document.elements(node).map(|element| (element, kind.element(document, element))),
+                    );
+                    None
+                }
+                NodeKind::String => self.scalar(&document.str(node), kind, depth),
+                _ => self.literal(Cursor::at(document, node), kind, depth),
+            };
+            edits.extend(replacement.map(|text| (document.span(node), json::quoted(&text))));
+        }
+
+        (!edits.is_empty()).then(|| json::edited(document, root, edits))
+    }
+
+    /// A number or a Boolean is searched as the input spells it.
+    fn literal(&mut self, value: Cursor, kind: NameKind, depth: u32) -> Option<String> {
+        let as_written = value.spelling().and_then(|spelling| self.scalar(spelling, kind, depth));
+        if as_written.is_some() || value.kind() != NodeKind::Number {
+            return as_written;
+        }
+        self.scalar(value.json(), kind, depth)
+    }
+
+    fn scalar(&mut self, text: &str, kind: NameKind, depth: u32) -> Option<String> {
+        if kind.holds(text) { Some((self.replace)(text, kind).to_owned()) } else { self.text(text, depth) }
+    }
+
+    fn text(&mut self, text: &str, depth: u32) -> Option<String> {
+        // Skip the cache of clean texts when searching for copies or inside an embedded document: the result
+        // then depends on more than the text.
+        if self.copies.is_some() || depth > 0 {
+            return self.searched(text, depth);
+        }
+        if CLEAN.with(|clean| clean.get(text)).is_some() {
+            return None;
+        }
+        let redacted = self.searched(text, depth);
+        if redacted.is_none() {
+            CLEAN.with(|clean| clean.insert(text, ()));
+        }
+        redacted
+    }
+
+    fn searched(&mut self, text: &str, depth: u32) -> Option<String> {
+        let copies = self.copies.map(|copies| copies(text)).unwrap_or_default();
+        let may_be_json = json_kind(text).is_some();
+        if may_be_json && let Ok(inner) = pulumi_value::read(text.into(), Limits::default()) {
+            return self.embedded_json(text, &inner, &copies, depth);
+        }
+
+        let mut found = credentials(text);
+        found.extend(copies.into_iter().map(|copy| (copy, NameKind::Related)));
+        for run in encoded_runs(text) {
+            if let Some(decoded) = decoded(&text[run.clone()])
+                && (depth == MAX_DEPTH || self.text(&decoded, depth + 1).is_some())
+            {
+                found.push((run, NameKind::Related));
+            }
+        }
+        (!found.is_empty()).then(|| self.replaced(text, found))
+    }
+
+    /// Redacts a JSON string member by member, or as a whole if that could leave a secret in it.
+    fn embedded_json(
+        &mut self,
+        text: &str,
+        parsed: &Document,
+        copies: &[Range<usize>],
+        depth: u32,
+    ) -> Option<String> {
+        // Redact the whole string at the depth limit, or if a copy of a secret has a quote or comma. Such a
+        // copy may span several members, so a search of each member would miss it.
+        if depth == MAX_DEPTH || copies.iter().any(|copy| text[copy.clone()].contains(['"', ','])) {
+            return Some((self.replace)(text, NameKind::Related).to_owned());
+        }
+
+        match self.value(parsed, parsed.root(), NameKind::Plain, depth + 1) {
+            Some(json) => {
+                let words = generated_words(&json).into_iter().map(|word| (word, NameKind::Related));
+                Some(self.replaced(&json, words.collect()))
+            }
+            None if copies.is_empty() => None,
+            None => Some((self.replace)(text, NameKind::Related).to_owned()),
+        }
+    }
+
+    /// Overlapping and adjacent credentials share a placeholder.
+    fn replaced(&mut self, text: &str, found: Vec<FoundCredential>) -> String {
+        let mut kinds = vec![NameKind::Plain; text.len()];
+        for (range, kind) in found {
+            kinds[range].iter_mut().for_each(|known| *known = kind.max(*known));
+        }
+        let (mut shown, mut at) = (String::new(), 0);
+        for run in kinds.chunk_by(|a, b| a.is_secret() == b.is_secret()) {
+            let part = &text[at..at + run.len()];
+            shown.push_str(if run[0].is_secret() { (self.replace)(part, run[0]) } else { part });
+            at += run.len();
+        }
+        shown
+    }
+}
+
+/// Lists the credentials in a value, each with the kind of its name.
+pub fn credentials_in(document: &Document, node: NodeId, kind: NameKind) -> Vec<(String, NameKind)> {
+    let mut found = Vec::new();
+    let replace = &mut |credential: &str, kind| {
+        found.push((credential.to_owned(), kind));
+        ""
+    };
+    CredentialSearch { copies: None, replace }.redacted(document, node, kind);
+    found
+}
+
+/// Whether an input in any format has a credential, a secret's name or a sensitivity mark. A false alarm is better than a miss.
+pub fn may_hold_secret(input: &str) -> bool {
+    let mut words =
+        input.split(|character: char| !character.is_ascii_alphanumeric() && !"_-".contains(character));
+    MARKS.iter().any(|mark| input.contains(mark))
+        || words.any(is_secret_name)
+        || input.split("sensitive").skip(1).any(is_sensitivity_mark)
+        || CredentialSearch { copies: None, replace: &mut |_, _| "" }.text(input, 0).is_some()
+}
+
+/// Takes the text after `sensitive`, as in `"after_sensitive": {"a": true}` and `"sensitive_attributes": [[`.
+fn is_sensitivity_mark(after: &str) -> bool {
+    let Some((key, value)) = after.split_once(':') else { return false };
+    let mut depth = 0_i32;
+    let value = value.trim_ascii_start().split(|mark| {
+        depth += i32::from(matches!(mark, '{' | '[')) - i32::from(matches!(mark, '}' | ']'));
+        depth <= 0 && matches!(mark, ',' | '}' | ']')
+    });
+    let value = value.into_iter().next().unwrap_or_default();
+    match key.trim_end_matches(['"', '\\', ' ']) {
+        "" | "_values" => value.contains("true"),
+        "_attributes" => value.contains('{'),
+        _ => false,
+    }
+}
+
+/// Locates the words that may be Base64, which may be wrapped and indented.
+fn encoded_runs(text: &str) -> Vec<Range<usize>> {
+    let bytes = text.as_bytes();
+    let word = |start: usize| bytes[start..].iter().take_while(|byte| is_base64(**byte)).count();
+
+    let mut runs = Vec::new();
+    let mut at = 0;
+    while at + MIN_ENCODED <= bytes.len() {
+        let (start, mut length) = (at, word(at));
+        at += length;
+        while length >= MIN_WRAPPED && matches!(bytes.get(at), Some(b'\r' | b'\n')) {
+            let next = bytes.len() - bytes[at..].trim_ascii_start().len();
+            length = word(next);
+            if length == 0 || !matches!(bytes.get(next + length), None | Some(b'\r' | b'\n' | b'=')) {
+                break;
+            }
+            at = next + length;
+        }
+        if at - start >= MIN_ENCODED && bytes[start..at].iter().any(u8::is_ascii_uppercase) {
+            runs.push(start..at);
+        }
+        at += 1;
+    }
+    runs
+}
+
+/// Decodes Base64 that holds text.
+pub fn decoded(run: &str) -> Option<String> {
+    let symbols: String = run.split_ascii_whitespace().collect();
+    let whole_groups = symbols.get(..symbols.len() / 4 * 4)?;
+    let bytes = base64_decoded(&symbols).or_else(|| base64_decoded(whole_groups))?;
+    String::from_utf8(bytes).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+    use resource_diff::normalize::base64_encoded;
+    use serde_json::{Value, json};
+
+    #[test]
+    fn text_outside_ascii_is_not_base64() {
+        assert_eq!(decoded("café"), None);
+        assert_eq!(decoded("Y2Fmw6k").as_deref(), Some("café"));
+    }
+
+    fn redacted(value: &Value) -> Option<Value> {
+        let document = pulumi_value::read(value.to_string().into(), Limits::default()).unwrap();
+        let mut search = CredentialSearch { copies: None, replace: &mut |_, _| "#" };
+        Some(serde_json::from_str(&search.redacted(&document, document.root(), NameKind::Plain)?).unwrap())
+    }
+
+    #[test]
+    fn a_plain_path_below_an_evaluated_key_is_a_reference() {
+        for path in ["$", "$$.Task.Token", "$[0].db-users[1][2].password_1"] {
+            let state = json!({"TaskToken.$": path, "Credentials": {"User.$": path}});
+            assert_eq!(redacted(&state), None, "{path}");
+            assert_eq!(redacted(&json!(state.to_string())), None, "{path}");
+            assert_eq!(redacted(&json!(format!("Type: Task\nTaskToken.$: {path}\n"))), None, "{path}");
+        }
+
+        for value in ["$Hunter2", "$.a[?(@.b == 'c')]", "$.a['b']", "$..a", "$.a!", "States.Format('a')"] {
+            assert_eq!(redacted(&json!({"token.$": value})), Some(json!({"token.$": "#"})), "{value}");
+        }
+        assert_eq!(redacted(&json!({"token": "$.Ab1"})), Some(json!({"token": "#"})));
+        assert_eq!(redacted(&json!({"token.$": ["$.Ab1"]})), Some(json!({"token.$": ["#"]})));
+    }
+
+    #[test]
+    fn only_credentials_are_replaced() {
+        let container = |password: &str| {
+            json!([{
+                "command": ["run", "--token", password, "--fast"],
+                "environment": [{"name": "DB_PASSWORD", "value": password}, {"name": "MODE", "value": "fast"}],
+                "secrets": [{"name": "API_KEY", "valueFrom": "/app/key"}],
+                "passwords": {"alice": password, "required": true},
+            }])
+        };
+        let encoded = base64_encoded(b"#!/bin/sh\nexport TOKEN=hunter2\n\n\n");
+        let table = [
+            (container("hunter2"), container("#")),
+            (json!(container("a\"b\n").to_string()), json!(container("#").to_string())),
+            (json!({"kind": "Secret", "data": {"name": "a"}}), json!({"kind": "Secret", "data": "#"})),
+            (
+                json!({"secretInit": {"pod": {"runAsUser": 1000, "value": "a"}, "args": [{"a": "b"}], "user": "a1b2c3d4"}}),
+                json!({"secretInit": {"pod": {"runAsUser": 1000, "value": "#"}, "args": [{"a": "#"}], "user": "#"}}),
+            ),
+            (json!({"password": 1234, "port": 1234}), json!({"password": "#", "port": 1234})),
+            (
+                json!(r#"{"encrypt":"a\nZq7xKm4Twb","token":"hunter2","mode":"fast"}"#),
+                json!(r##"{"encrypt":"a\n#","token":"#","mode":"fast"}"##),
+            ),
+            (json!(format!("echo {encoded} | base64 -d")), json!("echo # | base64 -d")),
+        ];
+        for (value, expected) in table {
+            assert_eq!(redacted(&value), Some(expected));
+        }
+        assert_eq!(
+            redacted(&json!({"secret_permissions": ["Purge"], "password": "", "secret": {"name": "a"}})),
+            None
+        );
+    }
+
+    #[test]
+    fn inputs_that_may_hold_a_secret() {
+        for (input, expected) in [
+            (r#"{"DB_PASS": "a", "size": 1}"#, true),
+            ("authorization: a", true),
+            (r#"{"url": "postgres://app:hunter2@db"}"#, true),
+            (r#"{"after_sensitive": {"a": {}, "b": [true]}}"#, true),
+            (r#"{"sensitive_attributes": [[{"value": "a"}]]}"#, true),
+            (
+                r#"{"after_sensitive": {"a": {}}, "sensitive": false, "sensitive_attributes": [], "b": true}"#,
+                false,
+            ),
+            (r#"{"max_tokens": 1}"#, false),
+        ] {
+            assert_eq!(may_hold_secret(input), expected, "{input}");
+        }
+    }
+
+    proptest! {
+        #[test]
+        fn no_nesting_uncovers_a_password(password in "[ -~é\n]{0,6}", layers in prop::collection::vec(0..4, 0..10)) {
+            let mut value = json!({"password": format!("XX{password}XX")});
+            for layer in layers {
+                value = match layer {
+                    0 => json!(value.to_string()),
+                    1 => json!({"a": [value]}),
+                    2 => json!(base64_encoded(value.to_string().as_bytes())),
+                    _ => json!({"name": "a", "value": value}),
+                };
+            }
+            let shown = redacted(&value);
+            prop_assert!(shown.is_some_and(|shown| !shown.to_string().contains("XX") && redacted(&shown).is_none_or(|again| again == shown)));
+        }
+
+        #[test]
+        fn any_text_is_searched(text in "(sensitive|_values|QUJDREVGR0hJSktMTU5PUFFS|cGFzc3dvcmQ9aHVudGVy|token|é|[\"=:,\\[\\]{} \r\n]){0,20}") {
+            prop_assert!(redacted(&json!(text)).is_none() || may_hold_secret(&text));
+        }
+    }
+}

@@ -1,0 +1,51 @@
+//! The one list of the values that a reader finds secret. Both the redacted paths and the search for copies are built from it.
+
+use crate::secrets::names::NameKind;
+use json_diff::path::Path;
+use json_diff::path_set::PatternSet;
+
+/// Why a value is redacted, which decides whether its copies are too.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum SecretEvidence {
+    /// Its name is cut off. Only a credential in its content has copies.
+    Suspect,
+    /// A name outside the document makes it a likely credential, as `credentials:` does after `@@`.
+    Named(NameKind),
+    /// The input or its provider declares it secret.
+    Declared,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct SecretList {
+    paths: PatternSet,
+    /// One for each path.
+    evidence: Vec<SecretEvidence>,
+}
+
+impl SecretList {
+    pub fn declared(paths: Vec<Path>) -> SecretList {
+        SecretList {
+            evidence: vec![SecretEvidence::Declared; paths.len()],
+            paths: paths.into_iter().collect(),
+        }
+    }
+
+    /// The paths to redact.
+    pub fn paths(&self) -> &PatternSet {
+        &self.paths
+    }
+
+    /// The evidence for the path at an index.
+    pub fn evidence(&self, index: usize) -> SecretEvidence {
+        self.evidence[index]
+    }
+}
+
+impl From<Vec<(Path, SecretEvidence)>> for SecretList {
+    fn from(entries: Vec<(Path, SecretEvidence)>) -> SecretList {
+        SecretList {
+            evidence: entries.iter().map(|(_, evidence)| *evidence).collect(),
+            paths: entries.into_iter().map(|(path, _)| path).collect(),
+        }
+    }
+}

@@ -1,0 +1,703 @@
+//! Judges from a name and a single value whether the value is a credential. Every list of such names is here.
+
+use super::memo::TextMemo;
+use crate::model::ATTRIBUTES;
+use crate::model::short_text::{has_word, words};
+use crate::providers::assets::is_asset_hash;
+use json_diff::diagnostic::Span;
+use json_diff::json::{Document, NodeId, NodeKind};
+use resource_diff::engine_keys::PROVIDER_CODE;
+use resource_diff::syntax::cursor::Cursor;
+
+/// The sensitivity that a name implies for its value.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum NameKind {
+    #[default]
+    Plain,
+    /// It describes a secret or refers to one: `token_ttl`, `secret_arn`.
+    Setting,
+    /// It points to a secret, which its member `secret` names: `secret_key_ref`.
+    Reference,
+    /// It names a setting of a mechanism, so only its content can make it a credential: `secretInit.runAsUser`.
+    MechanismSetting,
+    /// `secret_id`: a UUID is the credential of a Vault role, and anything else a reference.
+    Identifier,
+    /// It names something that handles secrets: `externalSecrets`. Whatever has no name of its own below it may be one.
+    Mechanism,
+    /// It mentions a secret, or is inside one: `PASSWORD_PROD`, `credentials.user`.
+    Related,
+    /// `Authorization`: a string is a credential, but an object holds access settings.
+    Header,
+    /// It would be a secret, but ends in `.$`, so Step Functions evaluates its value: `TaskToken.$`.
+    Evaluated,
+    /// It ends with a word for a credential: `db_password`.
+    Credential,
+    /// It holds the data of a secret resource, whatever that looks like.
+    Data,
+}
+
+/// Words for a credential, without separators. They count anywhere in a name.
+const STEMS: &str = "password passwd passphrase secret token apikey accesskey accountkey privatekey sharedkey \
+    authkey secretkey masterkey signingkey encryptionkey licensekey clientkeydata kubeconfig credential connectionstring";
+
+/// These count only as the last word.
+const LAST_WORDS: &str = "pass pwd pw sas";
+
+/// Other words that end in `pass`. Any word but these is a joined name, such as `dbpass`.
+const PASS_WORDS: &str = "bypass compass surpass trespass overpass underpass lowpass highpass bandpass \
+    multipass singlepass onepass twopass firstpass renderpass askpass";
+
+/// Accounts that make a joined name of any short word for a password, as in `rootpw`.
+const ACCOUNTS: &str = "admin root db user bind master standby";
+
+/// Other words that contain a stem.
+const HOMONYMS: &str = "secretsmanager secretmanager secretary tokenizer passwordless";
+
+/// Last words of a setting or a reference.
+const SETTING_WORDS: &str = "ttl length count limit size age seconds minutes hours days duration lifetime timeout \
+    validity expiry expiration date time at units enabled required optional type types version versions stages \
+    budget policy permissions mode method format spec source sources strategy algorithm authentication stdin \
+    name names id ids arn arns from path file dir namespace selector";
+
+/// Last words of the settings that a Secret often holds beside a password.
+const CONNECTION_WORDS: &str = "user username database db host port";
+
+/// Words that make a name refer to a secret, as in `existingSecret` and `imagePullSecrets`.
+const REFERRING_WORDS: &str = "existing pull";
+
+/// Words that make `secret` part of a mechanism's name: before it, as in `externalSecrets`, and at the end, as in `secretInit`.
+const MECHANISM_PREFIXES: &str = "external sealed";
+const MECHANISM_WORDS: &str =
+    "init store stores provider class driver csi operator controller sync rotation injector backend engine";
+
+/// Last words of the members through which a mechanism may get the secrets themselves.
+const CONTENT_WORDS: &str =
+    "value values data content contents literal literals env vars key keys auth pin otp code salt seed hash";
+
+/// A word with both letters and digits may be generated from this length on.
+const MIN_MIXED_WORD: usize = 8;
+
+/// The limits beyond which a part of a setting's value may be generated.
+const MAX_SETTING_WORD: usize = 15;
+const MAX_SETTING_DIGITS: usize = 5;
+const MAX_UNIT: usize = 2;
+const MAX_ABBREVIATION: usize = 3;
+
+/// The fewest letters after a capital in a name such as `SecretStore`.
+const MIN_PASCAL_PART: usize = 2;
+
+/// Words before `_KEY` that name no credential.
+const PUBLIC_KEYS: &str = "public partition sort range cache object tag kms";
+
+/// Members that describe the secret that they are in.
+const DESCRIBING_MEMBERS: &str = "name type contenttype kind version arn path namespace valuefrom mode defaultmode description \
+    ttl lifetime expiresat expiresin";
+
+/// Values that are settings, in lowercase.
+const SETTING_VALUES: &str = "true false yes no on off null none nil enabled disabled required optional \
+    seconds minutes hours days aws_iam custom jwt cognito_user_pools";
+
+/// The letters in the names of hash functions and ciphers, such as `scram-sha-256`.
+const ALGORITHMS: &str = "md sha scram hmac bcrypt scrypt argon id pbkdf aes gcm cbc rsa rs hs";
+const MAX_ALGORITHM_DIGITS: usize = 4;
+
+/// A longer word in a path may be a key.
+const MAX_PATH_WORD: usize = 15;
+
+/// The starts of references to a secret, and of the placeholders that tools print.
+const REFERENCES: [&str; 14] = [
+    "arn:",
+    "alias/",
+    "projects/",
+    "/subscriptions/",
+    "@Microsoft.KeyVault(",
+    "!Ref ",
+    "!GetAtt ",
+    "var.",
+    "os.environ",
+    "os.getenv",
+    "process.env.",
+    "(known after apply)",
+    "(sensitive value)",
+    "[parameters(",
+];
+
+/// The most members in a name-value object, such as a variable, header or tag.
+const MAX_VARIABLE_MEMBERS: usize = 6;
+const MAX_MANIFEST_MEMBERS: usize = 64;
+
+thread_local! {
+    static KINDS: TextMemo<NameKind> = const { TextMemo::new() };
+}
+
+impl NameKind {
+    pub fn of(name: &str) -> NameKind {
+        // Treat `stringData` as secret-related anywhere: custom resources that make a Secret, such as a
+        // `SopsSecret`, reuse that field name.
+        if name == PROVIDER_CODE || name == "stringData" {
+            return NameKind::Related;
+        }
+        if !may_mention_secret(name) {
+            return NameKind::Plain;
+        }
+        KINDS.with(|kinds| {
+            kinds.get(name).unwrap_or_else(|| {
+                let kind = NameKind::of_words(name);
+                kinds.insert(name, kind);
+                kind
+            })
+        })
+    }
+
+    /// Classifies a name by its words: `db_password` is a credential, but `max_tokens` is a setting.
+    fn of_words(name: &str) -> NameKind {
+        let name = without_domain(name);
+        // Helm's `set` writes the path to a setting as one dotted name. Classify it part by
+        // part, like nested keys.
+        if name.contains('.') && !name.contains('[') && name.split('.').any(is_mechanism_name) {
+            return name.split('.').fold(NameKind::Plain, NameKind::member);
+        }
+
+        let words = words(name);
+        let mut letters = words.concat();
+        for homonym in HOMONYMS.split(' ') {
+            letters = letters.replace(homonym, "-");
+        }
+        let (before, last) = match &words[..] {
+            [.., before, last] => (before.as_str(), last.as_str()),
+            [last] => ("", last.as_str()),
+            [] => return NameKind::Plain,
+        };
+
+        let singular = letters.trim_end_matches(|last: char| last.is_ascii_digit()).trim_end_matches('s');
+        let is_private_key = name.ends_with("_KEY") && !has_word(PUBLIC_KEYS, before);
+        let is_credential = STEMS.split(' ').any(|stem| singular.ends_with(stem))
+            || has_word(LAST_WORDS, last)
+            || is_joined_password(last)
+            || is_private_key;
+        if !is_credential && !STEMS.split(' ').any(|stem| letters.contains(stem)) {
+            return if last == "authorization" { NameKind::Header } else { NameKind::Plain };
+        }
+
+        let has = |list| words.iter().any(|word| has_word(list, word));
+        let counts_tokens = has("tokens") && has("max maximum min minimum num total per budget");
+        let refers_to_secret = has(REFERRING_WORDS) && has("secret secrets");
+        let is_token_url = before == "token" && has_word("url uri endpoint", last);
+        if counts_tokens || refers_to_secret {
+            NameKind::Setting
+        } else if is_mechanism_name(name) {
+            NameKind::Mechanism
+        } else if is_credential {
+            NameKind::Credential
+        } else if letters.ends_with("accesskeyid") {
+            NameKind::Related
+        } else if letters.ends_with("secretid") {
+            NameKind::Identifier
+        } else if has_word("ref refs reference", last) {
+            NameKind::Reference
+        } else if has_word(SETTING_WORDS, last) || is_token_url {
+            NameKind::Setting
+        } else {
+            NameKind::Related
+        }
+    }
+
+    /// The kind of a member of a value of this kind.
+    pub fn member(self, name: &str) -> NameKind {
+        let kind = self.literal_member(name);
+        let may_hide_path = kind.is_secret() && !matches!(kind, NameKind::Identifier | NameKind::Data);
+        if may_hide_path && name.ends_with(".$") { NameKind::Evaluated } else { kind }
+    }
+
+    /// The same for a member whose value is not evaluated.
+    fn literal_member(self, name: &str) -> NameKind {
+        match NameKind::of(name) {
+            _ if self == NameKind::Data || is_branches_key(name) => self,
+            _ if self == NameKind::Reference && name == "secret" => NameKind::Setting,
+            kind if matches!(self, NameKind::Header | NameKind::Identifier) => kind,
+            kind if kind.is_mechanism() && self >= NameKind::Related => NameKind::Related,
+            NameKind::Plain if self.is_secret() && !has_word(DESCRIBING_MEMBERS, &words(name).concat()) => {
+                if self.is_mechanism() && !may_name_content(name) {
+                    NameKind::MechanismSetting
+                } else {
+                    NameKind::Related
+                }
+            }
+            kind => kind,
+        }
+    }
+
+    /// The kind of a part that has no name of its own, such as a list element.
+    pub fn unnamed_part(self) -> NameKind {
+        match self {
+            NameKind::Evaluated => NameKind::Credential,
+            _ if self.is_mechanism() => NameKind::Related,
+            _ => self,
+        }
+    }
+
+    /// The kind of the value that a variable or an option with this name gets.
+    pub fn of_variable(name: &str) -> NameKind {
+        match NameKind::of(name) {
+            NameKind::Mechanism => NameKind::Related,
+            kind => kind,
+        }
+    }
+
+    /// The same within an object, whose other members may name the value or state that it is a Kubernetes Secret.
+    pub fn member_in(self, document: &Document, map: NodeId, name: &str) -> NameKind {
+        let of_siblings = match document.kind(map) {
+            NodeKind::Map if is_variable_value(name) && is_secure_parameter(document, map) => NameKind::Data,
+            NodeKind::Map if is_variable_value(name) => variable_kind(document, map),
+            NodeKind::Map if is_secret_data(name) && is_kubernetes_secret(document, map) => NameKind::Data,
+            _ => NameKind::Plain,
+        };
+        self.member(name).max(of_siblings)
+    }
+
+    /// Whether `member_in` can say more about a name than `member`.
+    pub fn depends_on_siblings(name: &str) -> bool {
+        is_variable_value(name) || is_secret_data(name)
+    }
+
+    /// The kind of a list element, which may be the argument of an option such as `"--token"`.
+    pub fn element(self, document: &Document, element: NodeId) -> NameKind {
+        let before = document.source().slice(Span { start: 0, end: document.span(element).start });
+        let previous = before
+            .trim_ascii_end()
+            .strip_suffix(',')
+            .and_then(|rest| rest.trim_ascii_end().strip_suffix('"'));
+        let option = previous.and_then(|rest| rest.rsplit('"').next()).filter(|option| {
+            option.starts_with("--")
+                && !option.contains(['=', ' '])
+                && !document.raw(element).starts_with("\"--")
+        });
+        let inherited = self.unnamed_part();
+        let of_option = option.map(NameKind::of_variable).filter(|kind| kind.is_secret());
+        of_option.map_or(inherited, |kind| kind.max(inherited))
+    }
+
+    pub fn is_secret(self) -> bool {
+        self >= NameKind::MechanismSetting
+    }
+
+    /// Whether the named members of a value are settings, unless their own names or contents say otherwise.
+    pub fn is_mechanism(self) -> bool {
+        matches!(self, NameKind::Mechanism | NameKind::MechanismSetting)
+    }
+
+    /// Whether a scalar with a name of this kind is a credential, rather than a setting or a reference.
+    pub fn holds(self, value: &str) -> bool {
+        if self == NameKind::Identifier {
+            return value.len() == 36 && value.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
+        }
+        if self == NameKind::MechanismSetting && is_plain_setting(value) {
+            return false;
+        }
+        if self == NameKind::Evaluated && is_plain_json_path(value) {
+            return false;
+        }
+        let is_count = value.len() <= 3 && value.parse::<u16>().is_ok();
+        if self.unnamed_part() == NameKind::Related && (is_count || is_algorithm(value)) {
+            return false;
+        }
+        if self == NameKind::Data {
+            return true;
+        }
+
+        self.is_secret()
+            && !is_setting_value(value)
+            && !is_reference(value)
+            && !is_file_path(value)
+            && !is_asset_key(value)
+    }
+}
+
+/// Recognizes the key of the branches of a template's call, such as `${If(HasApiKey)}`. The condition's name
+/// says nothing about their values. A variable's name can be a whole call, whose branches then count.
+fn is_branches_key(name: &str) -> bool {
+    name.starts_with("${If(") && !name.contains(',')
+}
+
+/// Recognizes `dbpass`, `adminpass2` and `rootpw`, but neither `bypass` nor `oldpwd`.
+fn is_joined_password(word: &str) -> bool {
+    let word = word.trim_end_matches(|last: char| last.is_ascii_digit());
+    let Some(owner) = ["pass", "pwd", "pw"].iter().find_map(|ending| word.strip_suffix(ending)) else {
+        return false;
+    };
+    if ACCOUNTS.split(' ').any(|account| owner.ends_with(account)) {
+        return true;
+    }
+
+    !owner.is_empty() && word.ends_with("pass") && !PASS_WORDS.split(' ').any(|other| word.ends_with(other))
+}
+
+/// Recognizes `externalSecrets` and `secretInit`, but no name that has another word for a credential.
+fn is_mechanism_name(name: &str) -> bool {
+    let words = words(name);
+    let is_secret_word = |word: &String| has_word("secret secrets", word);
+    let has_form = match &words[..] {
+        [.., before, last] if is_secret_word(last) => has_word(MECHANISM_PREFIXES, before),
+        [others @ .., last] => others.iter().any(is_secret_word) && has_word(MECHANISM_WORDS, last),
+        [] => false,
+    };
+
+    let letters = words.concat();
+    let has_other_stem = STEMS.split(' ').any(|stem| stem != "secret" && letters.contains(stem));
+    has_form && !has_other_stem && !is_environment_variable(name) && !name.contains(['.', '['])
+}
+
+/// Whether a member of a mechanism may hold a secret under a name that does not say so.
+fn may_name_content(name: &str) -> bool {
+    is_environment_variable(name) || words(name).last().is_none_or(|last| has_word(CONTENT_WORDS, last))
+}
+
+fn is_environment_variable(name: &str) -> bool {
+    !name.contains(|letter: char| letter.is_ascii_lowercase())
+}
+
+/// Recognizes a number, a quantity, a schedule, a name or a location, such as `999`, `100Mi`, `0 3 * * *` or `eu-west-1`.
+fn is_plain_setting(value: &str) -> bool {
+    let is_schedule = value.contains('*') && value.bytes().all(|byte| b"0123456789*/,- ".contains(&byte));
+    let words = || value.split(['-', '_', '.', '/', ':']);
+
+    // Allow at most one long group with digits. A license key has several, each of which could pass for a
+    // word or a number on its own.
+    let is_long_group =
+        |word: &&str| word.len() > MAX_ABBREVIATION && word.contains(|each: char| each.is_ascii_digit());
+    is_schedule || (words().all(is_plain_word) && words().filter(is_long_group).count() <= 1)
+}
+
+/// Recognizes `vault`, `ClusterSecretStore`, `65534`, `100Mi` and `v1beta1`.
+fn is_plain_word(word: &str) -> bool {
+    let is_lowercase =
+        |text: &str| text.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit());
+
+    if word.contains(|each: char| each.is_ascii_digit()) {
+        let unit = word.trim_start_matches(|each: char| each.is_ascii_digit());
+        let is_quantity = unit.len() <= MAX_UNIT && unit.bytes().all(|byte| byte.is_ascii_alphabetic());
+        let digits = word.len() - unit.len();
+        return if is_quantity {
+            digits <= MAX_SETTING_DIGITS
+        } else {
+            word.len() < MIN_MIXED_WORD && is_lowercase(word)
+        };
+    }
+
+    // Accept PascalCase only if each capital starts a word of several letters, unlike in a random string.
+    let mut parts = word.split(|each: char| each.is_ascii_uppercase());
+    let first = parts.next().unwrap_or_default();
+    let is_word = |part: &str| is_lowercase(part) && part.len() <= MAX_SETTING_WORD;
+    let is_pascal_case = first.is_empty() && parts.all(|part| part.len() >= MIN_PASCAL_PART && is_word(part));
+    is_pascal_case || is_word(word)
+}
+
+/// The object key of a CDK asset: the SHA-256 hash of a file, and its extension.
+fn is_asset_key(value: &str) -> bool {
+    value.split_once('.').is_some_and(|(hash, extension)| {
+        is_asset_hash(hash) && has_word("jar js json py sh yaml zip", extension)
+    })
+}
+
+/// Whether a name alone suggests a secret.
+pub fn is_secret_name(name: &str) -> bool {
+    NameKind::of(name).is_secret()
+}
+
+/// Whether a key names the user, database, host or port of a connection, and mentions no credential.
+pub fn is_connection_setting(key: &str) -> bool {
+    let is_setting = words(key).last().is_some_and(|last| has_word(CONNECTION_WORDS, last));
+    is_setting && NameKind::of(key) == NameKind::Plain && !mentions_password(key)
+}
+
+pub fn mentions_password(name: &str) -> bool {
+    words(name).iter().any(|word| {
+        let is_abbreviation = has_word(LAST_WORDS, word) || is_joined_password(word);
+        is_abbreviation || word.contains("passw") || word.contains("passphrase")
+    })
+}
+
+/// Rules out most names without allocating.
+fn may_mention_secret(name: &str) -> bool {
+    let mut recent = [0; 3];
+    name.bytes().any(|byte| {
+        recent = [recent[1], recent[2], byte.to_ascii_lowercase()];
+        matches!(
+            &recent,
+            b"pas" | b"ecr" | b"tok" | b"key" | b"kub" | b"ede" | b"nne" | b"riz" | b"sas" | [_, b'p', b'w']
+        )
+    })
+}
+
+/// Strips the domain or service before a condition key or an annotation, which says nothing about its value.
+fn without_domain(name: &str) -> &str {
+    let Some((prefix, rest)) = name.split_once([':', '/']) else { return name };
+    let is_domain = prefix.rsplit_once('.').is_some_and(|(_, top)| has_word("com io net org dev sh", top));
+    if is_domain && !rest.is_empty() { rest } else { name }
+}
+
+fn is_setting_value(value: &str) -> bool {
+    value.is_empty() || SETTING_VALUES.split(' ').any(|word| value.eq_ignore_ascii_case(word))
+}
+
+fn is_algorithm(value: &str) -> bool {
+    let mut parts = value.split(|each: char| each.is_ascii_digit() || "-_".contains(each));
+    value.starts_with(|first: char| first.is_ascii_alphabetic())
+        && value.bytes().filter(u8::is_ascii_digit).count() <= MAX_ALGORITHM_DIGITS
+        && parts.all(|part| part.is_empty() || has_word(ALGORITHMS, &part.to_ascii_lowercase()))
+}
+
+/// Recognizes a directory and a file name with an extension, all in short lowercase words: `models/v2/weights.bin`.
+fn is_file_path(value: &str) -> bool {
+    let extension = value.rsplit_once('/').and_then(|(_, file)| file.rsplit_once('.'));
+    let is_word = |word: &str| {
+        word.len() <= MAX_PATH_WORD && word.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9'))
+    };
+    extension.is_some_and(|(_, extension)| extension.starts_with(|first: char| first.is_ascii_lowercase()))
+        && value.split(['/', '.', '-', '_']).all(is_word)
+}
+
+/// Recognizes `$TOKEN`, `${var.token}`, `{{ .token }}`, `$(command)`, `<token>`, an ARN and the like.
+pub fn is_reference(value: &str) -> bool {
+    if value.contains('\n') {
+        return false;
+    }
+    is_shell_variable(value)
+        || is_interpolation(value)
+        || has_reference_prefix(value)
+        || is_key_vault_url(value)
+}
+
+/// Recognizes `$` or `$$`, then only names and indexes: `$.users[0].token`. A filter can contain a literal.
+fn is_plain_json_path(value: &str) -> bool {
+    let is_name = |name: &str| {
+        !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-".contains(&byte))
+    };
+    let mut names = value.split('.').map(without_indexes);
+    matches!(names.next(), Some("$" | "$$")) && names.all(is_name)
+}
+
+/// Turns `rows[0][1]` into `rows`.
+fn without_indexes(mut step: &str) -> &str {
+    while let Some((name, index)) = step.strip_suffix(']').and_then(|rest| rest.rsplit_once('['))
+        && index.parse::<u16>().is_ok()
+    {
+        step = name;
+    }
+    step
+}
+
+/// A password may start with `$` too, but then mixes cases or has digits.
+fn is_shell_variable(value: &str) -> bool {
+    let Some(name) = value.strip_prefix('$') else { return false };
+    name.starts_with(|first: char| !first.is_ascii_digit())
+        && (name.bytes().all(|byte| matches!(byte, b'A'..=b'Z' | b'0'..=b'9' | b'_'))
+            || name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'_')))
+}
+
+/// Recognizes a delimited variable, placeholder, command or template, unless it may contain a literal value.
+fn is_interpolation(value: &str) -> bool {
+    let is_name = |name: &str| {
+        !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_.-:/ ".contains(&byte))
+    };
+    let between =
+        |opener, closer| value.strip_prefix(opener).and_then(|rest: &str| rest.strip_suffix(closer));
+
+    let variable = between("${", "}");
+    let placeholder = between("<", ">").or_else(|| between("%", "%"));
+    let command = between("$(", ")").or_else(|| between("`", "`"));
+    let template = between("{{", "}}").or_else(|| between("${{", "}}"));
+
+    variable.is_some_and(|name| is_name(name) && !name.contains(":-"))
+        || placeholder.is_some_and(|name| is_name(name) && !name.contains(|c: char| c.is_ascii_digit()))
+        || command.is_some_and(|command| !["echo", "printf", "<<"].iter().any(|word| command.contains(word)))
+        || template.is_some_and(|template| !template.contains(['"', '\'', '}']))
+}
+
+/// Recognizes one of `REFERENCES` without a fallback value.
+fn has_reference_prefix(value: &str) -> bool {
+    REFERENCES.iter().any(|start| value.starts_with(start))
+        && !value.contains([',', '|'])
+        && !value.contains(" or ")
+}
+
+fn is_key_vault_url(value: &str) -> bool {
+    value.starts_with("https://") && value.contains(".vault.azure.net/") && !value.contains('?')
+}
+
+/// Whether a member holds the name in a name-value object.
+pub fn is_variable_name(key: &str) -> bool {
+    ["name", "key", "OptionName", "ParameterKey", "HeaderName", "Header"]
+        .iter()
+        .any(|name| key.eq_ignore_ascii_case(name))
+}
+
+pub fn is_variable_value(key: &str) -> bool {
+    ["value", "ParameterValue", "HeaderValue"].iter().any(|name| key.eq_ignore_ascii_case(name))
+}
+
+/// Whether one member is surely the name of another. `HeaderName` belongs only to `HeaderValue`, and `header`
+/// may be a title.
+pub fn is_name_of_value(name_key: &str, value_key: &str) -> bool {
+    is_variable_name(name_key)
+        && !name_key.eq_ignore_ascii_case("Header")
+        && name_key.eq_ignore_ascii_case("HeaderName") == value_key.eq_ignore_ascii_case("HeaderValue")
+}
+
+/// Whether a member of a Kubernetes Secret holds its data.
+pub fn is_secret_data(key: &str) -> bool {
+    matches!(key, "data" | "stringData")
+}
+
+/// Attributes that hold the value of a secret resource. Others, such as `secret_string`, match by name.
+const VALUES: [&str; 8] =
+    ["value", "Value", "data", "stringData", "string_data", "content", "plaintext_value", "plaintextValue"];
+
+/// Whether a top-level attribute holds the value of a secret or an API key.
+pub fn is_value_of_secret(r#type: &str, attribute: &str) -> bool {
+    VALUES.contains(&attribute) && {
+        let r#type = r#type.to_ascii_lowercase();
+        ["secret", "apikey", "api_key"].iter().any(|word| r#type.contains(word))
+    }
+}
+
+/// The attribute that is marked only because the provider marks every such value: that of an unencrypted parameter with no sign of a
+/// secret in its name or value. It stays redacted, but its copies do not. A secret that is passed to it is known from its own mark.
+pub fn plain_attribute(r#type: &str, attributes: Cursor) -> Option<&'static str> {
+    let plain_types = ATTRIBUTES.plain_parameters.get(r#type)?;
+    let (name, value) = (attributes.text_of("name")?, attributes.text_of("value")?);
+    let mut words = value.split(|each: char| !each.is_ascii_alphanumeric() && each != '_');
+    let is_plain = plain_types.contains(&attributes.text_of("type")?)
+        && !is_secret_name(&name)
+        && !value.contains('@')
+        && !words.any(is_secret_name);
+    is_plain.then_some("value")
+}
+
+/// The kind of the name in a name-value object.
+fn variable_kind(document: &Document, map: NodeId) -> NameKind {
+    if document.members(map).nth(MAX_VARIABLE_MEMBERS).is_some() {
+        return NameKind::Plain;
+    }
+    let names = document.members(map).filter(|member| {
+        document.kind(member.value) == NodeKind::String && is_variable_name(&document.str(member.key))
+    });
+    names.map(|member| NameKind::of_variable(&document.str(member.value))).max().unwrap_or_default()
+}
+
+/// Whether a member says that the `value` beside it is encrypted, as in Systems Manager.
+pub fn is_secure_type(key: &str, value: &str) -> bool {
+    key.eq_ignore_ascii_case("type") && value.eq_ignore_ascii_case("SecureString")
+}
+
+fn is_secure_parameter(document: &Document, map: NodeId) -> bool {
+    let mut members = document.members(map).take(MAX_MANIFEST_MEMBERS);
+    members
+        .any(|member| is_secure_type(&document.str(member.key), document.raw(member.value).trim_matches('"')))
+}
+
+/// An object with very many members is no manifest.
+fn is_kubernetes_secret(document: &Document, map: NodeId) -> bool {
+    let mut members = document.members(map).take(MAX_MANIFEST_MEMBERS);
+    members.any(|member| document.is(member.key, "kind") && document.raw(member.value) == "\"Secret\"")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn kinds_of_names() {
+        let table = [
+            (NameKind::Identifier, "secret_id VAULT_SECRET_ID"),
+            (
+                NameKind::Credential,
+                "dbpass ADMINPASS guestinfo.rootpass DBPass storepass smtppass2 rootpw dbpwd standbypass",
+            ),
+            (
+                NameKind::Plain,
+                "compass encompass cacheBypass NOBYPASS GIT_ASKPASS OLDPWD passthrough dbpass_file",
+            ),
+            (NameKind::Reference, "secretKeyRef secret_key_ref"),
+            (NameKind::Header, "authorization Proxy-Authorization"),
+            (
+                NameKind::Mechanism,
+                "externalSecrets external-secrets secretInit clusterSecretStore secrets-store-csi-driver",
+            ),
+            (NameKind::MechanismSetting, "secretInit.runAsUser app.externalSecrets.store.region"),
+            (NameKind::Credential, "secrets extraSecrets EXTERNAL_SECRET secretInit.password"),
+            (
+                NameKind::Related,
+                "secretEnv secretKeyStore secretInit.value secretInit.MAILER secretInit.args[0] secrets.secretInit.user",
+            ),
+            (
+                NameKind::Credential,
+                "password DB_PASSWORD api_key clientSecret pwd pw sas PreSharedKey STRIPE_KEY DB_PASS api_tokens \
+                 max_password COSMOS_PRIMARY_KEY ENCRYPTION_KEY password2 app:dbPassword //registry.npmjs.org/:_authToken \
+                 spring.datasource.password client-key-data",
+            ),
+            (
+                NameKind::Related,
+                "adminPasswordHash secret_message SECRET_KEY_BASE AWS_ACCESS_KEY_ID sas_token_value \
+                 ConnectionStrings:Default webhook_secret_url __provider",
+            ),
+            (
+                NameKind::Setting,
+                "PasswordPolicy max_tokens maxOutputTokens token_ttl PASSWORD_LENGTH secret_permissions secret_arn \
+                 existingSecret imagePullSecrets token_url DB_PASSWORD_FILE",
+            ),
+            (
+                NameKind::Plain,
+                "hash_key key name sasl_mechanism cpwd bypass PUBLIC_KEY token.actions.githubusercontent.com:sub \
+                 secretsmanager:ResourceTag/team tokenizer",
+            ),
+        ];
+        for (kind, names) in table {
+            for name in names.split(' ') {
+                assert_eq!(NameKind::of(name), kind, "{name}");
+            }
+        }
+    }
+
+    #[test]
+    fn the_prefilter_passes_every_word() {
+        assert_eq!(
+            STEMS.split(' ').chain(LAST_WORDS.split(' ')).find(|word| !may_mention_secret(word)),
+            None
+        );
+    }
+
+    #[test]
+    fn settings_and_references_are_not_credentials() {
+        for value in [
+            "",
+            "False",
+            "$TOKEN",
+            "${var.a}",
+            "{{ .Values.a }}",
+            "$(cat /run/a)",
+            "<token>",
+            "arn:aws:ssm:::a",
+            "models/v2/weights.bin",
+            "/etc/app/key.json",
+        ] {
+            assert!(!NameKind::Credential.holds(value), "{value}");
+        }
+        for value in [
+            "123",
+            "$2a$10$abc",
+            "$ecret123",
+            "${A:-hunter2}",
+            "$(echo aGk= | base64 -d)",
+            "{{ .a | default \"b\" }}",
+            "<x7Yz>",
+            "md5",
+            "correct.horse",
+            "correct/horse",
+            "x7Yz/k2.ab",
+            "hooks/0123456789abcdef0123/a.json",
+        ] {
+            assert!(NameKind::Credential.holds(value), "{value}");
+        }
+    }
+}
