@@ -13,6 +13,7 @@ use crate::read::{parsing, rule_edits};
 use crate::schema::diagnostics::diagnostics;
 use crate::schema::{FactLookup, Family, Input, Options, UnlistedKind};
 use js_sys::{Function, Object, Reflect, Uint8Array};
+use json_diff::allocator::CountingAllocator;
 use json_diff::buffers::{self, optional, take};
 use json_diff::json::Limits;
 use serde::Serialize;
@@ -25,6 +26,9 @@ use wasm_bindgen::prelude::*;
 /// The return type for JavaScript. Never a bare value: V8 11 (Node 20) crashes when it optimizes a call to a
 /// function that returns one.
 type Answer = Result<JsValue, JsValue>;
+
+#[global_allocator]
+static ALLOCATOR: CountingAllocator = CountingAllocator;
 
 static HAS_PANICKED: AtomicBool = AtomicBool::new(false);
 

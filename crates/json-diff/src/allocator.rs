@@ -1,4 +1,7 @@
-//! The allocator of the WebAssembly module. It is compiled in the crate that declares it, and its speed affects everything.
+//! The allocator of the WebAssembly modules. Its speed affects everything, so it is compiled in this crate.
+//!
+//! Each crate that builds a module declares it as its global allocator. A program can have only one, so a
+//! library must not.
 
 #![expect(
     unsafe_code,
@@ -27,9 +30,6 @@ const GROWTH_DIVISOR: usize = 8;
 static TALC: TalcSyncCell<ProportionalGrowth, WasmBinning> =
     TalcSyncCell::new_wasm(ProportionalGrowth { heap_end: None });
 
-#[global_allocator]
-static ALLOCATOR: CountingAllocator = CountingAllocator;
-
 /// The module has one thread, so its atomic operations compile to plain ones.
 static ALLOCATED: AtomicUsize = AtomicUsize::new(0);
 
@@ -38,7 +38,8 @@ pub fn allocated_bytes() -> usize {
     ALLOCATED.load(Relaxed)
 }
 
-struct CountingAllocator;
+/// Allocates with talc, and keeps the total for [`allocated_bytes`].
+pub struct CountingAllocator;
 
 // SAFETY: Each method passes its arguments to talc, and returns talc's result.
 unsafe impl GlobalAlloc for CountingAllocator {

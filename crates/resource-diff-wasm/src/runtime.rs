@@ -1,8 +1,12 @@
 //! The exports with which `js/bridge/runtime.ts` passes documents, and recovers from a trap.
 
+use json_diff::allocator::CountingAllocator;
 use json_diff::buffers;
 use std::sync::atomic::{AtomicBool, Ordering};
 use wasm_bindgen::prelude::*;
+
+#[global_allocator]
+static ALLOCATOR: CountingAllocator = CountingAllocator;
 
 static HAS_PANICKED: AtomicBool = AtomicBool::new(false);
 
