@@ -47,7 +47,8 @@ struct CompiledRules {
 pub fn combined_rules(given: &Rules, of_facts: Vec<Rc<Rule>>) -> Rc<Rules> {
     COMPILED.with_borrow_mut(|cache| {
         // Comparing the rule lists is cheap: most rules are shared, and `Rc` compares those by address.
-        if let Some(known) = cache.find(|known| known.given.can_replace(given) && known.of_facts == of_facts)
+        if let Some(known) =
+            cache.find(|known| known.given.is_interchangeable_with(given) && known.of_facts == of_facts)
         {
             return Rc::clone(&known.combined);
         }

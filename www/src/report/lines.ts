@@ -12,7 +12,7 @@ import { rowsByDifference, rowsOf } from "#package/model/rows.js";
 import { rowEffects } from "#package/view/pair/row-effects.js";
 import { type PairRow, pairDiff } from "#package/view/pair/rows.js";
 import type { ObjectLayout } from "#package/view/pair/stream.js";
-import type { KeyEffect } from "#package/view/pair/verdicts.js";
+import type { KeyEffect } from "#package/view/pair/verdict-terms.js";
 import { shownDiagnosis } from "#package/view/values/attribute.js";
 import { byGravity, diagnosisRank } from "./order.js";
 

@@ -2,7 +2,7 @@
 
 import { isCleared } from "#package/model/labels.js";
 import { ancestorsOf } from "#package/text/path-syntax.js";
-import { EFFECTS } from "#package/view/pair/verdicts.js";
+import { EFFECTS } from "#package/view/pair/verdict-terms.js";
 import type { Row } from "./types.js";
 
 const MAX_ANCESTORS = 8;

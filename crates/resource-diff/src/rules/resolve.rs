@@ -255,7 +255,7 @@ impl Rules {
     }
 
     /// Whether both are free of errors and alike in every respect, including the positions of their rules.
-    pub fn can_replace(&self, other: &Rules) -> bool {
+    pub fn is_interchangeable_with(&self, other: &Rules) -> bool {
         let Rules { all, patterns, own, is_of_type, are_faulty, faulty_paths: _ } = self;
         if *are_faulty || other.are_faulty {
             return false;
