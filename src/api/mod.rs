@@ -1,4 +1,16 @@
 //! The entry points of the crate.
+//!
+//! Takes the bytes of a plan or of two documents, with rules and options. Returns a [`Comparison`], whose
+//! accessors give the types of `schema` with their secrets redacted.
+//!
+//! | Stage | Job |
+//! |---|---|
+//! | `read` | Reads the input, and passes it to `pair` or `plan`. |
+//! | `comparison` | Retains the input and the result. |
+//! | `query`, `plan_fields` | Compute each detail on request, and redact it. |
+//!
+//! `rule_sets` validates and converts rules without a comparison. `typescript` is a test that generates the
+//! package's types.
 
 mod comparison;
 mod plan_fields;

@@ -1,6 +1,17 @@
-//! Provider knowledge. `facts` are generated from their schemas; `quirks` are curated notes on their behavior.
-//! `routine` lists the types that are replaced whenever code is deployed, and `assets` recognizes the names of such code.
-//! `stateful` knows which types hold data. `kubernetes` and `pulumi_engine` reproduce what those tools do with values.
+//! What is known about providers and platforms before any input is read.
+//!
+//! Takes a resource type, and often an attribute or a document. Returns what is known about it, from the
+//! tables in `data/` or from the tool's own logic. The parts are lookups, not stages.
+//!
+//! | Part | Question |
+//! |---|---|
+//! | `facts` | What does the provider's schema say, such as which attributes force replacement? |
+//! | `quirks` | What do the curated notes add, such as which values a service treats as equal? |
+//! | `routine`, `assets` | Does this type only deploy code, and does this name hold the hash of an asset? |
+//! | `kubernetes`, `server_fields` | Is this a manifest, and which of its fields does the server set? |
+//! | `pulumi_engine` | What does Pulumi's engine do with these values and this `Diff` response? |
+//! | `stateful` | Does this type hold data, and what guards it? |
+//! | `stored_digest` | Does the provider store a digest in place of this value? |
 
 pub mod assets;
 pub mod facts;

@@ -1,5 +1,20 @@
-//! Prepares input for the diff engine. `dispatch` chooses and runs one of the readers in `tools`, `sides` splits a document that
-//! holds two, `excerpt` reads parts of two, `yaml_types` reads YAML as its tool does, and `align` gives two documents the same shape.
+//! Reads the input, whatever its format.
+//!
+//! Takes bytes. Returns a [`Plan`](crate::model::Plan), or two documents of the same shape, with a problem
+//! for anything that it could not read.
+//!
+//! | Stage | Question |
+//! |---|---|
+//! | `parsing` | Which document does this JSON, YAML or printed literal hold? |
+//! | `tools` | Which changes does one tool's output state? |
+//! | `excerpt` | Which parts of two documents does a line diff or a fragment show? |
+//! | `dispatch` | Which reader fits the input, and did it miss a change? |
+//! | `labeled`, `sides` | Does one input hold both the old and the new document? |
+//! | `objects` | Which objects does an input with several hold? |
+//! | `yaml_types` | Which types does a known tool give to the scalars of its YAML? |
+//! | `align` | Which wrappers and spellings keep two documents from being compared key by key? |
+//!
+//! `rule_edits` is not a stage: it lists and edits the rules in the text of a rule set.
 
 pub mod align;
 pub mod dispatch;

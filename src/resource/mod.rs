@@ -1,5 +1,8 @@
 //! Compares and explains one resource, whether it comes from a plan or from two documents.
 //!
+//! Takes the old and new [`Documents`], the rules, and what a plan states about them. Returns a
+//! [`ReviewedResource`], which has the verdict, and builds the findings and rows on request.
+//!
 //! | Stage | Question |
 //! |---|---|
 //! | `verdict` | What differs, and which action follows from the rules? |

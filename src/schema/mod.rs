@@ -1,7 +1,12 @@
 //! The report and the options as plain data, shared by the core, serde and TypeScript.
 //!
-//! A test in `api/typescript.rs` generates `js/generated/types.ts` from these types, so users read their doc comments in an editor. Counters and offsets are
-//! `u32`, an absent `Option` is `null`, and keys from a user's documents are always values, never field names.
+//! Callers pass in [`Options`]. They get back a [`Report`], and its details on request, such as findings.
+//! The folder has no stages: each file has the types of one subject. The exception is `diagnostics`, which is
+//! private to the crate, and converts problems to a report's diagnostics.
+//!
+//! A test in `src/api/typescript.rs` generates `js/generated/types.ts` from these types, so users read their
+//! doc comments in an editor. Counters and offsets are `u32`, an absent `Option` is `null`, and keys from a
+//! user's documents are always values, never field names.
 
 mod cascade;
 mod cause;

@@ -1,7 +1,14 @@
 //! Decides what is secret, for reports, share warnings and generated code, and redacts it for display.
 //!
-//! `names` and `credentials` find the secrets that no tool has marked, and `texts` finds their copies. `masking`
-//! hides values when they are read, and `redact` cleans the names and messages that leave the core.
+//! Takes the real values, and the paths that a tool or a rule marks as sensitive. Returns values, names and
+//! messages that are safe to print.
+//!
+//! | Stage | Files | Question |
+//! |---|---|---|
+//! | Find | `names`, `credentials`, `pulumi_outputs`, `state`, `unnamed` | Which values are secret? |
+//! | Follow | `texts`, `settings` | Where were they copied? |
+//! | Mask | `masking` | How much of a value can be shown? |
+//! | Redact | `addresses`, `tool_messages`, `tables`, `redact` | What must other text omit? |
 
 mod addresses;
 mod credentials;

@@ -1,8 +1,12 @@
-//! The JavaScript boundary. It only converts arguments and results.
+//! The JavaScript boundary. It has no stages: each export converts its arguments, calls the core and converts
+//! the result.
 //!
-//! Documents and rule sets arrive as pointers to [`buffers`] that JavaScript has filled with UTF-8 or UTF-16. Options and results
-//! cross as JavaScript values through `serde-wasm-bindgen`, which measures faster than `serde_json` followed by `JSON.parse`.
-//! A plan's resource list is the exception: see [`rows::plan_row`].
+//! Documents and rule sets arrive as pointers to [`buffers`] that JavaScript has filled with UTF-8 or UTF-16.
+//! A comparison leaves as a [`ComparisonHandle`]. Options and results cross as JavaScript values through
+//! `serde-wasm-bindgen`, which measures faster than `serde_json` followed by `JSON.parse`. Results that a
+//! report reads for every resource cross as JSON text instead: see [`rows`].
+//!
+//! This file also declares the global allocator of `whyreplace.wasm`.
 
 mod rows;
 mod templates;

@@ -21,8 +21,8 @@
 //!    `revision`. `assumed` adds the keys that are only assumed to be mutable.
 //! 10. `effects` writes the `effect` of each row.
 //!
-//! A later stage, `fix`, adds the fix. If the input has several objects, `objects` compares each by
-//! itself, and `pairing` tells a gate how they were paired.
+//! The next stage, `pair::fix`, adds the fix. If the input has several objects, `objects` compares each
+//! by itself, and `pairing` tells a gate how they were paired.
 
 mod assumed;
 mod blend;

@@ -325,7 +325,7 @@ fn may_quote(differences: &PairDifferences, wrong: &Mistyped) -> bool {
     value.is_some_and(|value| value.masked.is_none())
 }
 
-/// The edits to two documents come in this order: spurious replacements, other replacements, updates, and spurious updates.
+/// Edits come in this order: spurious replacements, other replacements, updates, and spurious updates.
 fn edit_rank(when: FixWhen, forces_replace: bool) -> u8 {
     match (when, forces_replace) {
         (FixWhen::Recommended, true) => 0,

@@ -1,7 +1,7 @@
-//! Advises on a planned change, or on two documents. Advice is plain data, which the package words for the user's tool.
+//! Advises on a planned change. Advice is plain data, which the package words for the user's tool.
 //!
-//! Each function in `rules` recognizes one [`Situation`], and `rank` selects among what they find. Outputs print the advice that
-//! is marked `primary`, and select nothing themselves.
+//! Each function in `rules` recognizes one [`Situation`](situation::Situation), and `rank` selects among what
+//! they find. Outputs print the advice that is marked `primary`, and select nothing themselves.
 
 mod attributes;
 mod components;

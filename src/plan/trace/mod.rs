@@ -1,11 +1,12 @@
-//! Analyzes a plan and builds its report.
+//! Traces why each resource of a plan changes, and builds the report.
 //!
 //! A plan can have thousands of resources, so their parsed values are retained only up to a [`CacheBudget`].
 //!
 //! A resource passes through `ResourceChange` (as read), `ResourceDecision` (compared), `ReviewedResource`
 //! (explained) and `ResourceOutcome` (retained). Its `ResourceAnalysis` is computed once, on first use.
 //!
-//! Each stage adds methods to [`ReviewedPlan`], and may use only the stages above it. The layering test checks imports and calls.
+//! Each stage adds methods to [`ReviewedPlan`], and may use only the stages above it. The layering test
+//! checks imports and calls.
 //!
 //! | Stage | Question |
 //! |---|---|

@@ -1,4 +1,7 @@
-//! Which types hold data, and what guards it. `facts` is the schema of the tables in `data/impact/`.
+//! Which resource types hold data, and which settings guard it.
+//!
+//! `catalog` looks up a [`ResourceType`] in the tables of `data/impact/`, whose schema is in `facts`.
+//! `cloud_control` and `spelling` match the names that other tools use for the same types and attributes.
 
 mod catalog;
 mod cloud_control;
