@@ -8,9 +8,9 @@ const JUDGMENTS =
   /\.(fixes|fix|fix\.(edits|unavoidable|remaining)|diagnostics|notes|evidence|suggestion|atStake|because|reasons|securityChanges|withRules|sources|rows|successorRows)$/;
 
 /** The name of a saved report, the arguments that produced it, and a text that it shows. */
-type StoredReport = [name: string, args: string, shown: string];
+export type StoredReport = [name: string, args: string, shown: string];
 
-const COMMON_REPORTS: StoredReport[] = [
+export const COMMON_REPORTS: StoredReport[] = [
   ["stacks", "@stacks", "staging/db"],
   ["text", "@plan.txt", "aws_db_instance.ledger"],
   ["templates", "@template-old.yaml @template-new.yaml", "Carts"],

@@ -12,7 +12,9 @@ const archive = packed();
 /** The two releases numbered 0.1.0, whose fixtures have the same layout. */
 export const RELEASES = ["0.1.0-first", "0.1.0-second"] as const;
 export const api = await archive.load();
-export const require = createRequire(join(archive.folder, "program.js"));
+/** A user's project, with the package installed. */
+export const PROJECT = archive.folder;
+export const require = createRequire(join(PROJECT, "program.js"));
 export const fixture = (name: string): string => readFileSync(join(FIXTURES, name), "utf8");
 export const input = (name: string): string => fixture(`input/${name}`);
 
