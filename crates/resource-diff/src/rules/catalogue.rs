@@ -292,7 +292,7 @@ pub const CATALOGUE: &[CatalogueEntry] = &[
     ], [("\"true\"", "true"), ("\"True\"", "true")]),
     equality(EqualityWord::String, Cause::Type, plain("string"), [
         "Converts numbers and booleans to strings before comparing.",
-        "The cloud API stores every value as a string, as for tags, labels and environment variables.",
+        "The cloud API stores every value as a string. For a map of tags, labels or environment variables, put the rule on its members, as in `env.*`.",
         "The cloud API distinguishes the number 1 from the string \"1\".",
         "go-cty, convert",
     ], [("8080", "\"8080\""), ("\"08080\"", "8080")]),
