@@ -1,10 +1,12 @@
-// `diff` decides as `compare` does, and refuses only what `compare` warns of.
+// `diff` decides as `compare` does. It refuses only what `compare` warns of, and a replacement that corrected
+// rules would change.
 
 import { expect, test } from "vitest";
 import { checkRules, compare } from "whyreplace";
 import { type DiffOptions, diff } from "whyreplace/diff";
 import { isPlainData, isPlainObject } from "#package/bridge/encode.js";
 import { allCases, normalizerVectors } from "../../support/cases.js";
+import { correctedRules, replacementUnder } from "../../support/mistaken-rules.js";
 import { randomResource } from "../../support/random-resources.js";
 import { scaled } from "../../support/sampling.js";
 
@@ -33,7 +35,13 @@ function agreedAction(old: object, now: object, options: DiffOptions): string {
     const ignoresDrift = /ignore-remote|\(local/.test(JSON.stringify(options.rules));
     const mayBeDrift = ignoresDrift && options.oldIs === "state" && action === "replace";
     expect(error, label).toBeInstanceOf(TypeError);
-    expect(isInvalid || isDoubtful || mayBeDrift, `${error} ${label}`).toBe(true);
+    if (isInvalid || isDoubtful || mayBeDrift) return "refused";
+
+    const corrected = { ...options, rules: correctedRules(old, now, options) };
+    expect(action, `${error} ${label}`).toBe("replace");
+    expect(replacementUnder(old, now, corrected), `${error} ${label}`).not.toEqual(
+      replacementUnder(old, now, options),
+    );
     return "refused";
   }
 

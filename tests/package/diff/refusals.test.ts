@@ -89,6 +89,22 @@ const MISTAKES = {
     { net: { vpc: "b" } },
     { net: ["ref", "immutable"] },
   ),
+  "a keyword for scalars on an object": call(
+    { env: { PORT: "80", KEY: VALUE } },
+    { env: { PORT: 80, KEY: VALUE } },
+    { env: ["string", "immutable"] },
+  ),
+  "a keyword for scalars on a secret object": call(
+    { env: secret({ [VALUE]: "80" }) },
+    { env: secret({ [VALUE]: 80 }) },
+    { env: ["string", "immutable"] },
+  ),
+  "a reordered list without its keys": call(
+    { tags: [{ Key: VALUE }, { Key: "b" }] },
+    { tags: [{ Key: "b" }, { Key: VALUE }] },
+    { tags: ["keyed(key)", "immutable"] },
+  ),
+  "a misspelled exception": call({ tags: VALUE }, { tags: "b" }, { "*": "immutable", tgas: "mutable" }),
   "a local cost against state": call(SAME, { key: "b" }, { key: "immutable(local)" }, STATE),
   "ignore-remote against state": call(SAME, { key: "b" }, { key: ["ignore-remote", "immutable"] }, STATE),
   "a local cost in an added block": call({}, { spec: SAME }, { "spec.key": "immutable(local)" }, STATE),

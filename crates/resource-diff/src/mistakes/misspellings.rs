@@ -14,16 +14,41 @@ use std::rc::Rc;
 /// depth.
 type Correction<'c> = &'c dyn Fn(&Rule, &Path, usize) -> Option<Path>;
 
-/// Finds `unused` rules that would force replacement, and that would match the path of a searched difference
-/// but for a typo or missing quotes. `index` must have those rules, and may have more.
-pub fn misspelled_rules(
+/// A rule, and the pattern that it was probably meant to have.
+pub struct Misspelling<'r> {
+    pub rule: &'r Rc<Rule>,
+    pub meant: Path,
+}
+
+/// Keeps the rules that can force replacement.
+pub fn forcing_rules(rules: &[Rc<Rule>]) -> Vec<Rc<Rule>> {
+    rules.iter().filter(|rule| rule.words.iter().any(|term| term.word.can_replace())).cloned().collect()
+}
+
+/// Warns of each `unused` rule that would force replacement if its path were spelled correctly. One that
+/// `may_match_elsewhere` has no typo.
+pub fn misspelled_costs(
     sites: &DecidedSites,
     is_searched: fn(SiteDecision) -> bool,
     index: &SpellingIndex,
     unused: &[Rc<Rule>],
     may_match_elsewhere: &dyn Fn(&Rule) -> bool,
 ) -> Vec<Problem> {
-    let mut suspects = index.select(unused);
+    let forcing = forcing_rules(unused);
+    let found = misspelled_rules(sites, is_searched, index, &forcing, &|rule, _| !may_match_elsewhere(rule));
+    found.iter().map(cost_warning).collect()
+}
+
+/// Finds the `rules` that would match the path of a searched difference but for missing quotes, or for a typo
+/// whose correction `is_plausible`. `index` must have those rules, and may have more.
+pub fn misspelled_rules<'r>(
+    sites: &DecidedSites,
+    is_searched: fn(SiteDecision) -> bool,
+    index: &SpellingIndex,
+    rules: &'r [Rc<Rule>],
+    is_plausible: &dyn Fn(&Rule, &Path) -> bool,
+) -> Vec<Misspelling<'r>> {
+    let mut suspects = index.select(rules);
     let Some(longest) = suspects.iter().flatten().map(|rule| rule.pattern.0.len()).max() else {
         return Vec::new();
     };
@@ -31,9 +56,9 @@ pub fn misspelled_rules(
     let max_depth = 2 * longest;
 
     let without_typo = |rule: &Rule, path: &Path, depth: usize| {
-        if may_match_elsewhere(rule) { None } else { corrected(&rule.pattern, path, depth) }
+        corrected(&rule.pattern, path, depth).filter(|meant| is_plausible(rule, meant))
     };
-    let mut problems = Vec::new();
+    let mut found = Vec::new();
     for (_, context) in sites.contexts(is_searched) {
         let paths = changed_paths(&context, max_depth);
         let mut check = |path: &Path, depth: usize, spelling: &Step, correct: Correction| {
@@ -43,7 +68,7 @@ pub fn misspelled_rules(
                     && !names_cost(sites.differences.rules(), path, depth)
                 {
                     suspects[position] = None;
-                    problems.push(misspelling(rule, &meant));
+                    found.push(Misspelling { rule, meant });
                 }
             }
         };
@@ -63,7 +88,7 @@ pub fn misspelled_rules(
             }
         }
     }
-    problems
+    found
 }
 
 /// Whether the cost rule of a path names its key at `depth`. That key is then a property of its own, however
@@ -73,8 +98,8 @@ fn names_cost(rules: &Rules, path: &Path, depth: usize) -> bool {
     cost.is_some_and(|(_, rule)| rule.pattern.0.get(depth) == path.0.get(depth))
 }
 
-fn misspelling(rule: &Rule, meant: &Path) -> Problem {
-    let Rule { pattern, span, .. } = rule;
+fn cost_warning(Misspelling { rule, meant }: &Misspelling) -> Problem {
+    let Rule { pattern, span, .. } = rule.as_ref();
     let message = format!("`{pattern}` forces replacement but matches nothing; did you mean `{meant}`?");
     let note = format!("If `{meant}` is a different property, give it a cost such as `mutable`.");
     Problem::new(Code::RuleMisspelled, message, *span).with_note(note)

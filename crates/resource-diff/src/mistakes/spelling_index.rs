@@ -13,7 +13,7 @@ use std::rc::Rc;
 /// Shorter keys, such as `min` and `max`, resemble each other by chance, so only their transpositions count.
 const KEY_LENGTHS: RangeInclusive<usize> = 4..=64;
 
-/// The rules that can force replacement, by the variants of their keys.
+/// Rules by the variants of their keys.
 #[derive(Debug)]
 pub struct SpellingIndex {
     rules: Vec<Rc<Rule>>,
@@ -22,7 +22,6 @@ pub struct SpellingIndex {
 
 impl SpellingIndex {
     pub fn new(rules: &[Rc<Rule>]) -> SpellingIndex {
-        let rules: Vec<Rc<Rule>> = rules.iter().filter(|rule| can_replace(rule)).cloned().collect();
         let mut by_variant: BTreeMap<String, Vec<usize>> = BTreeMap::new();
         for (position, rule) in rules.iter().enumerate() {
             for step in &rule.pattern.0 {
@@ -31,12 +30,12 @@ impl SpellingIndex {
                 });
             }
         }
-        SpellingIndex { rules, by_variant }
+        SpellingIndex { rules: rules.to_vec(), by_variant }
     }
 
     /// The rule at each position, if it is among `wanted`. Those must be in the order given to [`Self::new`].
     pub fn select<'r>(&self, wanted: &'r [Rc<Rule>]) -> Vec<Option<&'r Rc<Rule>>> {
-        let mut wanted = wanted.iter().filter(|rule| can_replace(rule)).peekable();
+        let mut wanted = wanted.iter().peekable();
         self.rules.iter().map(|rule| wanted.next_if(|next| Rc::ptr_eq(next, rule))).collect()
     }
 
@@ -59,15 +58,17 @@ pub fn are_similar(one: &Step, other: &Step) -> bool {
     is_shared
 }
 
-fn can_replace(rule: &Rule) -> bool {
-    rule.words.iter().any(|term| term.word.can_replace())
+/// A key without case and separators.
+pub fn folded(key: &str) -> String {
+    let mut folded = key.to_ascii_lowercase();
+    folded.retain(|character| !matches!(character, '_' | '-'));
+    folded
 }
 
 /// This runs for each changed key, so the variants share one buffer.
 fn each_variant(step: &Step, visit: &mut dyn FnMut(&str)) {
     let Step::Key(key) = step else { return };
-    let mut folded = key.to_ascii_lowercase();
-    folded.retain(|character| !matches!(character, '_' | '-'));
+    let folded = folded(key);
     visit(&folded);
 
     if KEY_LENGTHS.contains(&folded.len()) {

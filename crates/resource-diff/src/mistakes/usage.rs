@@ -3,6 +3,7 @@
 use crate::compare::{Differences, reach};
 use crate::kinds::Family;
 use crate::rules::{Rule, Scope, Word};
+use json_diff::diff::PairId;
 use json_diff::json::{Document, NodeKind};
 use json_diff::pulumi_value;
 use std::rc::Rc;
@@ -57,4 +58,9 @@ impl RuleUsage {
         let is_unused = is_used.iter().map(|is_used| !is_used).collect();
         RuleUsage { unused: user_rules_where(is_unused), computed_and_set: user_rules_where(is_set) }
     }
+}
+
+/// The rules whose pattern matches nothing in either of the compared documents.
+pub fn unused_rules(differences: &Differences) -> Vec<Rc<Rule>> {
+    RuleUsage::new(differences, &differences.pairs.pair(PairId::MAIN).new).unused
 }

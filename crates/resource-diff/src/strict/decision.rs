@@ -1,20 +1,18 @@
 //! Decides the action for one resource.
 
-use super::error::{DiffError, DiffInput};
+use super::comparison::decide;
+use super::error::DiffError;
+use super::mistaken_rules::mistake_behind_replacement;
 use super::refusals::{check_drift, check_secrets, rule_mistake};
 use super::result::{Diff, DiffAction};
 use super::rule_set::RuleSet;
 use super::type_mismatches::type_mismatches;
-use crate::compare::Differences;
-use crate::decide::{ChangeEffect, DecidedSites, SiteDecision, sorted_names};
-use crate::engine_keys::is_engine_key;
-use crate::kinds::{Action, Classification, OldIs, Outcome, SettledBy};
-use crate::rules::{Flag, Rules, Scope, Word};
-use json_diff::diff::{DocumentPairs, DocumentRefs, ListMode, PairId, find};
-use json_diff::json::{Document, Limits, ParseFailure};
-use json_diff::kinds::{Dialect, ValueType};
+use crate::decide::{DecidedSites, SiteDecision, sorted_names};
+use crate::kinds::{Action, OldIs, Outcome};
+use crate::rules::{Flag, Scope, Word};
+use json_diff::diff::PairId;
+use json_diff::json::Document;
 use json_diff::path::Step;
-use json_diff::pulumi_value;
 use std::rc::Rc;
 
 /// Describes the two documents.
@@ -34,7 +32,8 @@ pub struct DiffOptions<'a> {
 /// - A document is not a JSON object, or exceeds a limit.
 /// - The rules name types, but not this one.
 /// - A rule that forces replacement misses a changed key by a typo.
-/// - A replacement rests on a rule that does not fit its values, or that must tell drift from an edit.
+/// - A replacement rests on a rule that is misspelled, does not fit its values, or must tell drift from an
+///   edit.
 /// - A secret object gives another action than its content would.
 pub fn diff(
     old: impl Into<Vec<u8>>,
@@ -49,6 +48,9 @@ pub fn diff(
     }
     check_drift(&sites)?;
     check_secrets(&sites)?;
+    if let Some(mistake) = mistake_behind_replacement(&sites, &compiled, options.old_is) {
+        return Err(rules.error(&mistake));
+    }
 
     let Outcome { action, at_least, replaces, .. } = sites.combined_outcome().outcome();
     Ok(Diff {
@@ -61,47 +63,6 @@ pub fn diff(
         stables: stables(&sites),
         type_mismatches: type_mismatches(&sites),
     })
-}
-
-pub fn decide(texts: [Vec<u8>; 2], rules: Rc<Rules>, old_is: OldIs) -> Result<DecidedSites, DiffError> {
-    let [old, new] = pulumi_value::read_both_live(texts, Limits::default());
-    let old = properties(old, DiffInput::Old)?;
-    let new = properties(new, DiffInput::New)?;
-
-    let (found, paths) = find(DocumentRefs { old: &old, new: &new }, Dialect::Json, ListMode::Positions);
-    let pairs = DocumentPairs::new(old, new, Dialect::Json);
-    let mut sites = DecidedSites::new(Differences::new(pairs, paths, rules, Rc::default()), old_is, None);
-    sites.decide(&found.sites);
-    ignore_engine_keys(&mut sites);
-    Ok(sites)
-}
-
-fn properties(read: Result<Document, ParseFailure>, input: DiffInput) -> Result<Rc<Document>, DiffError> {
-    let document = read.map_err(|failure| DiffError::unreadable(&failure, input))?;
-    if pulumi_value::type_of(&document, document.root()) == ValueType::Map {
-        return Ok(Rc::new(document));
-    }
-
-    let message = format!("{} must be an object with the properties of an existing resource", input.name());
-    let span = document.span(document.root());
-    Err(DiffError::new("not-an-object", message, input).at(Some(span), document.source()))
-}
-
-/// Ignores Pulumi's own top-level keys, unless a rule names them. Otherwise, `"*": "immutable"` would replace
-/// every resource when its provider's code changes.
-fn ignore_engine_keys(DecidedSites { differences, decisions, .. }: &mut DecidedSites) {
-    let is_ignored = |key: &str| is_engine_key(key) && !names_property(differences.rules(), key);
-    for (decision, difference) in decisions.iter_mut().zip(&differences.all) {
-        let property = differences.paths.outermost(difference.site.path);
-        if differences.paths.any_key(&differences.pairs, property, &is_ignored) {
-            decision.classification = Classification::Ignored(SettledBy::BuiltIn);
-            decision.effect = ChangeEffect::NONE;
-        }
-    }
-}
-
-fn names_property(rules: &Rules, key: &str) -> bool {
-    rules.rules().iter().any(|rule| matches!(rule.pattern.0.first(), Some(Step::Key(name)) if name == key))
 }
 
 /// Includes the stable outputs that neither document has. A caller that compares inputs would otherwise treat

@@ -2,10 +2,12 @@
 //!
 //! It runs the same comparison as a report does. But where a report would warn and assume the worst, it
 //! returns an error: `rule_set` refuses what is wrong for any documents, and `refusals` what is wrong for
-//! these.
+//! these. `mistaken_rules` refuses a replacement that corrected rules would avoid.
 
+mod comparison;
 mod decision;
 mod error;
+mod mistaken_rules;
 mod refusals;
 mod result;
 mod rule_set;

@@ -4,7 +4,7 @@ use super::error::{DiffError, DiffInput};
 use super::rule_set::EntryRules;
 use crate::decide::{DecidedSites, SiteContext, SiteDecision};
 use crate::kinds::{Action, Classification, OldIs, SettledBy};
-use crate::mistakes::{RuleUsage, missing_reference_key, misspelled_rules};
+use crate::mistakes::{forcing_paths, missing_reference_key, misspelled_costs, unused_rules};
 use crate::rules::{ResolvedRules, Scope};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::diff::{PairId, Side};
@@ -57,27 +57,16 @@ fn hidden_replacement(sites: &DecidedSites, rules: &EntryRules) -> Option<Proble
         return None;
     }
 
-    let usage = RuleUsage::new(&sites.differences, &sites.differences.pairs.pair(PairId::MAIN).new);
-    if usage.unused.is_empty() {
+    let unused = unused_rules(&sites.differences);
+    if unused.is_empty() {
         return None;
     }
-    misspelled_rules(sites, is_update, rules.spelling_index(), &usage.unused, &|_| false).into_iter().next()
+    misspelled_costs(sites, is_update, rules.spelling_index(), &unused, &|_| false).into_iter().next()
 }
 
 /// Finds a replacement that is forced in an object whose ID `ref` could not read.
 fn unreadable_reference(sites: &DecidedSites) -> Option<Problem> {
-    let paths = &sites.differences.paths;
-    let mut holds_replacement = vec![false; paths.count()];
-    for (_, context) in sites.contexts(SiteDecision::forces_replace) {
-        let mut path = context.site.path;
-        while !holds_replacement[path.index()] {
-            holds_replacement[path.index()] = true;
-            path = paths.parent(path);
-        }
-    }
-
-    let mut forcing = paths.since(1).filter(|path| holds_replacement[path.index()]);
-    forcing.find_map(|path| missing_reference_key(&sites.differences, path))
+    forcing_paths(sites).iter().find_map(|forcing| missing_reference_key(&sites.differences, forcing.path))
 }
 
 /// Finds a replacement that `increase-only` or `decrease-only` forces because it cannot order two values.

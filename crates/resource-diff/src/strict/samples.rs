@@ -2,7 +2,8 @@
 //!
 //! The encoder asks with two made-up documents that differ only at that path, in which every index is 0.
 
-use super::decision::{DiffOptions, decide};
+use super::comparison::decide;
+use super::decision::DiffOptions;
 use super::rule_set::RuleSet;
 use crate::kinds::{Classification, Family};
 use crate::rules::{EqualityWord, Rule, Scope, Word};

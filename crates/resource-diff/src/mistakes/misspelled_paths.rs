@@ -1,0 +1,106 @@
+//! Repairs the path of an unused rule that nearly matches a forcing difference: `szie` becomes `size`.
+//!
+//! A wrong guess blocks a real edit, so only the clearest slips count.
+
+use super::misspellings::{Misspelling, misspelled_rules};
+use super::repair::Repair;
+use super::spelling_index::{SpellingIndex, folded};
+use super::usage::unused_rules;
+use crate::decide::{DecidedSites, SiteDecision};
+use crate::rules::Rule;
+use json_diff::diagnostic::{Code, Problem};
+use json_diff::path::{Path, Step};
+use std::rc::Rc;
+
+/// Returns at most one repair for each rule. `index` must have all rules.
+pub fn path_repairs(sites: &DecidedSites, index: &SpellingIndex) -> Vec<Repair> {
+    let rules = sites.differences.rules().rules();
+    let mut found = misspelled_rules(sites, SiteDecision::forces_replace, index, rules, &is_clear_slip);
+    if found.is_empty() {
+        return Vec::new();
+    }
+
+    // Finding the unused rules reads both documents, so it comes last.
+    let unused = unused_rules(&sites.differences);
+    found.retain(|misspelling| unused.iter().any(|rule| Rc::ptr_eq(rule, misspelling.rule)));
+    found.into_iter().map(repair).collect()
+}
+
+/// `meant` has either another spelling of one key, or the same keys with `[*]` in other places.
+fn is_clear_slip(rule: &Rule, meant: &Path) -> bool {
+    match rule.pattern.keys().zip(meant.keys()).find(|(written, key)| written != key) {
+        Some((written, key)) => is_clear_typo(written, key),
+        // A correct rule for the elements of a list matches nothing while that list is empty or null.
+        None => rule.pattern.0.last() != Some(&Step::AnyElement),
+    }
+}
+
+/// Whether two keys differ only in case and separators, and perhaps by one swap or one inner letter. So
+/// `tag`, `tags` and `etag` are different keys, as are `stage` and `state`.
+fn is_clear_typo(one: &str, other: &str) -> bool {
+    let [one, other] = [one, other].map(|key| folded(key).chars().collect::<Vec<_>>());
+    one == other
+        || has_swapped_neighbors(&one, &other)
+        || has_extra_inner_letter(&one, &other)
+        || has_extra_inner_letter(&other, &one)
+}
+
+fn has_swapped_neighbors(one: &[char], other: &[char]) -> bool {
+    let start = shared_prefix(one, other);
+    match (&one[start..], &other[start..]) {
+        ([a, b, rest @ ..], [c, d, other_rest @ ..]) => (a, b) == (d, c) && rest == other_rest,
+        _ => false,
+    }
+}
+
+fn has_extra_inner_letter(longer: &[char], shorter: &[char]) -> bool {
+    let is_extra = |at: usize| {
+        longer[at].is_alphabetic() && longer[..at] == shorter[..at] && longer[at + 1..] == shorter[at..]
+    };
+    longer.len() == shorter.len() + 1 && (1..shorter.len()).any(is_extra)
+}
+
+fn shared_prefix(one: &[char], other: &[char]) -> usize {
+    one.iter().zip(other).take_while(|(a, b)| a == b).count()
+}
+
+fn repair(Misspelling { rule, meant }: Misspelling) -> Repair {
+    let message = format!(
+        "`{}` matches nothing, so `{meant}` would force replacement; did you mean `{meant}`?",
+        rule.pattern
+    );
+    let note = format!("If `{meant}` is a different property, give it its own cost, such as `immutable`.");
+    let problem = Problem::new(Code::RuleMisspelled, message, rule.span).with_note(note);
+    Repair { problem, patterns: vec![meant], words: rule.words.clone(), overrides: true }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_clear_typo;
+
+    #[test]
+    fn a_typo_is_a_swap_a_case_a_separator_or_an_inner_letter() {
+        let table = [
+            ("tgas", "tags", true),
+            ("atgs", "tags", true),
+            ("eTag", "etag", true),
+            ("node_pool", "nodePool", true),
+            ("partitons", "partitions", true),
+            ("regioon", "region", true),
+            ("größe", "gröe", true),
+            ("tag", "tags", false),
+            ("etag", "tag", false),
+            ("etag", "tags", false),
+            ("stage", "state", false),
+            ("s3key", "skey", false),
+            ("", "a", false),
+        ];
+        for (one, other, expected) in table {
+            assert_eq!(
+                [is_clear_typo(one, other), is_clear_typo(other, one)],
+                [expected; 2],
+                "{one} {other}"
+            );
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! Reads two documents, and decides the effect of each difference.
+
+use super::error::{DiffError, DiffInput};
+use crate::compare::Differences;
+use crate::decide::{ChangeEffect, DecidedSites};
+use crate::engine_keys::is_engine_key;
+use crate::kinds::{Classification, OldIs, SettledBy};
+use crate::rules::Rules;
+use json_diff::diff::{DocumentPairs, DocumentRefs, ListMode, PairId, find};
+use json_diff::json::{Document, Limits, ParseFailure};
+use json_diff::kinds::{Dialect, ValueType};
+use json_diff::path::Step;
+use json_diff::pulumi_value;
+use std::rc::Rc;
+
+pub fn decide(texts: [Vec<u8>; 2], rules: Rc<Rules>, old_is: OldIs) -> Result<DecidedSites, DiffError> {
+    let [old, new] = pulumi_value::read_both_live(texts, Limits::default());
+    let old = properties(old, DiffInput::Old)?;
+    let new = properties(new, DiffInput::New)?;
+    Ok(decide_documents(old, new, rules, old_is))
+}
+
+/// Compares the same documents under other rules.
+pub fn decide_again(sites: &DecidedSites, rules: Rc<Rules>, old_is: OldIs) -> DecidedSites {
+    let pair = sites.differences.pairs.pair(PairId::MAIN);
+    decide_documents(Rc::clone(&pair.old), Rc::clone(&pair.new), rules, old_is)
+}
+
+fn decide_documents(old: Rc<Document>, new: Rc<Document>, rules: Rc<Rules>, old_is: OldIs) -> DecidedSites {
+    let (found, paths) = find(DocumentRefs { old: &old, new: &new }, Dialect::Json, ListMode::Positions);
+    let pairs = DocumentPairs::new(old, new, Dialect::Json);
+    let mut sites = DecidedSites::new(Differences::new(pairs, paths, rules, Rc::default()), old_is, None);
+    sites.decide(&found.sites);
+    ignore_engine_keys(&mut sites);
+    sites
+}
+
+fn properties(read: Result<Document, ParseFailure>, input: DiffInput) -> Result<Rc<Document>, DiffError> {
+    let document = read.map_err(|failure| DiffError::unreadable(&failure, input))?;
+    if pulumi_value::type_of(&document, document.root()) == ValueType::Map {
+        return Ok(Rc::new(document));
+    }
+
+    let message = format!("{} must be an object with the properties of an existing resource", input.name());
+    let span = document.span(document.root());
+    Err(DiffError::new("not-an-object", message, input).at(Some(span), document.source()))
+}
+
+/// Ignores Pulumi's own top-level keys, unless a rule names them. Otherwise, `"*": "immutable"` would replace
+/// every resource when its provider's code changes.
+fn ignore_engine_keys(DecidedSites { differences, decisions, .. }: &mut DecidedSites) {
+    let is_ignored = |key: &str| is_engine_key(key) && !names_property(differences.rules(), key);
+    for (decision, difference) in decisions.iter_mut().zip(&differences.all) {
+        let property = differences.paths.outermost(difference.site.path);
+        if differences.paths.any_key(&differences.pairs, property, &is_ignored) {
+            decision.classification = Classification::Ignored(SettledBy::BuiltIn);
+            decision.effect = ChangeEffect::NONE;
+        }
+    }
+}
+
+fn names_property(rules: &Rules, key: &str) -> bool {
+    rules.rules().iter().any(|rule| matches!(rule.pattern.0.first(), Some(Step::Key(name)) if name == key))
+}
