@@ -19,12 +19,20 @@ const ENTRIES = {
   microdiff: import.meta.resolve("microdiff"),
 };
 
-/** `goal` is the most time that `diff` may take, as a multiple of that of `compare`. */
+/**
+ * `goals` has the most time that `diff` may take, as a multiple of another entry's.
+ * @type {{ name: string, goals: Record<string, number>, measure: () => number[] | Promise<number[]> }[]}
+ */
 const ROWS = [
-  { name: "diff, from import to the first result", goal: 0.5, measure: coldStarts },
-  { name: "diff, 2,000 objects, 10 % updated", goal: 1.2, measure: () => calls(10, update) },
-  { name: "diff, 2,000 objects, all updated", goal: 1, measure: () => calls(1, update) },
-  { name: "diff, 2,000 objects, all replaced", goal: 1, measure: () => calls(1) },
+  { name: "diff, from import to the first result", goals: { compare: 0.5 }, measure: coldStarts },
+  { name: "diff, 2,000 objects, 1 updated", goals: { microdiff: 1 }, measure: () => calls(2000, update) },
+  {
+    name: "diff, 2,000 objects, 10 % updated",
+    goals: { compare: 1.2, microdiff: 1.6 },
+    measure: () => calls(10, update),
+  },
+  { name: "diff, 2,000 objects, all updated", goals: { compare: 1 }, measure: () => calls(1, update) },
+  { name: "diff, 2,000 objects, all replaced", goals: { compare: 1 }, measure: () => calls(1) },
 ];
 
 /**
@@ -33,19 +41,28 @@ const ROWS = [
  */
 export async function benchmarkDiff(wanted) {
   const rows = ROWS.filter(({ name }) => name.includes(wanted));
-  if (rows.length > 0) printRow("\nleast CPU time, ms", ...Object.keys(ENTRIES), "diff / compare");
+  if (rows.length > 0) printRow("\nleast CPU time, ms", ...Object.keys(ENTRIES), "goals");
 
-  for (const { name, goal, measure } of rows) {
+  for (const { name, goals, measure } of rows) {
     const times = await measure();
-    const [ofDiff = Number.NaN, ofCompare = Number.NaN] = times;
-    const ratio = ofDiff / ofCompare;
-    const verdict = `${ratio.toFixed(2)} (at most ${goal}${ratio > goal ? ", MISSED" : ""})`;
-    printRow(name, ...times.map((time) => time.toFixed(0)), verdict);
+    const verdicts = Object.entries(goals).map(([entry, goal]) => verdictOn(times, entry, goal));
+    printRow(name, ...times.map((time) => time.toFixed(0)), verdicts.join("; "));
   }
 }
 
 /**
- * An update costs `diff` more than a replacement, because it then looks for misspelled rules.
+ * @param {number[]} times In the order of `ENTRIES`.
+ * @param {string} entry
+ * @param {number} goal
+ * @returns {string}
+ */
+function verdictOn(times, entry, goal) {
+  const ratio = Number(times[0]) / Number(times[Object.keys(ENTRIES).indexOf(entry)]);
+  return `${ratio.toFixed(2)} x ${entry} (at most ${goal}${ratio > goal ? ", MISSED" : ""})`;
+}
+
+/**
+ * An update costs `diff` more than a replacement, because it then looks for unused rules.
  * @type {import("./stack.mjs").Edit}
  */
 function update(resource) {

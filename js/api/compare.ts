@@ -9,6 +9,7 @@ import {
 import { encodePair } from "../bridge/encode-pair.js";
 import { Handle } from "../bridge/handle.js";
 import { liveValues } from "../bridge/live-values.js";
+import { holdsMarker } from "../bridge/markers.js";
 import { buffer, call, optionBuffers } from "../bridge/module.js";
 import { checkedOptions } from "../bridge/options.js";
 import type { PairReportRow } from "../bridge/rows.js";
@@ -16,12 +17,6 @@ import { sampleTest } from "../bridge/samples.js";
 import { comparisonOf } from "../lazy/reports.js";
 import type { JsonInput, Options } from "../model/options.js";
 import type { Comparison } from "../model/report.js";
-
-/**
- * Pulumi's signature key and its sentinels for unknown values (crates/json-diff/src/pulumi_value.rs). Such a
- * value may differ from itself.
- */
-const WIRE_VALUE = /4dabf18193072939|1c4a061d-|3eeb2bf0-|04da6b54-|6a19a0b0-|030794c1-|e48ece36-|dd056dcd-/;
 
 /** The options that affect the result for identical objects only as {@link shapeOf} records. */
 const SIMPLE_OPTIONS: ReadonlySet<string> = new Set(["type", "rules", "facts", "oldIs", "dialect", "reveal"]);
@@ -59,7 +54,7 @@ export function compareDocuments(
   // Identical objects of one shape have the same result, so reuse it. Objects with an unknown or secret value
   // never count as identical.
   const hasSameText = oldData !== undefined && isNewObject && oldText === newText;
-  const isIdentical = hasSameText && !WIRE_VALUE.test(oldText as string);
+  const isIdentical = hasSameText && !holdsMarker(oldText as string);
   if (!isIdentical || !isSimple(options, given)) return comparisonOf(handle, live, options);
 
   const [rules] = given;

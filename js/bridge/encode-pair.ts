@@ -4,13 +4,19 @@ import { type EncodedDocument, encodedSide } from "./documents.js";
 import { isPlainData, isPlainObject, type Step } from "./encode.js";
 import { isIgnored, type SampleTest } from "./ignored.js";
 import type { LiveValues } from "./live-values.js";
-import { compareData } from "./same-data.js";
+import { compareData, hasSameText, type Likeness } from "./same-data.js";
 
 export interface EncodedPair {
   oldText: EncodedDocument;
   newText: EncodedDocument;
   /** The old document, if it is an object of plain JSON data and no replacer applies. */
   oldData: Readonly<Record<string, unknown>> | undefined;
+}
+
+/** Compares two documents as plain data. With a replacer, or unless both are objects, they are "not-data". */
+export function likenessOf(old: unknown, now: unknown, replacer: LiveValues["replacer"]): Likeness {
+  const arePlain = replacer === undefined && isPlainObject(old) && isPlainObject(now);
+  return arePlain ? compareData(old, now) : "not-data";
 }
 
 /**
@@ -22,14 +28,12 @@ export function encodePair(
   now: unknown,
   live: LiveValues,
   isClassified: SampleTest,
+  likeness = likenessOf(old, now, live.replacer),
 ): EncodedPair {
   const oldObject = live.replacer === undefined && isPlainObject(old) ? old : undefined;
-  if (oldObject && isPlainObject(now)) {
-    const result = compareData(oldObject, now);
-    if (result !== "not-data") {
-      const oldText = JSON.stringify(oldObject);
-      return { oldText, newText: result === "same" ? oldText : JSON.stringify(now), oldData: oldObject };
-    }
+  if (likeness !== "not-data") {
+    const oldText = JSON.stringify(old);
+    return { oldText, newText: hasSameText(likeness) ? oldText : JSON.stringify(now), oldData: oldObject };
   }
 
   // At least one side needs the general encoder.

@@ -1,19 +1,24 @@
 // Tests two values for equality in the walk that checks whether they are plain data.
 
 import { isPlain, isPlainData, LEVELS } from "./encode.js";
+import { holdsMarker } from "./markers.js";
 
-/** "same" means the same JSON text. Unless the result is "not-data", `JSON.stringify` can serialize both values. */
-type Likeness = "same" | "different" | "not-data";
+/**
+ * "same" and "marked" mean the same JSON text. If "marked", a key or string holds one of Pulumi's markers, so
+ * the values may still differ. Unless the result is "not-data", `JSON.stringify` can serialize both values.
+ */
+export type Likeness = "same" | "marked" | "different" | "not-data";
 
 type Members = Readonly<Record<string, unknown>>;
 
-export const isSameData = (old: unknown, now: unknown): boolean => compareData(old, now) === "same";
+export const isSameData = (old: unknown, now: unknown): boolean => hasSameText(compareData(old, now));
+
+export const hasSameText = (likeness: Likeness): boolean => likeness === "same" || likeness === "marked";
 
 export function compareData(old: unknown, now: unknown, levels = LEVELS): Likeness {
-  if (typeof old !== "object" || old === null || typeof now !== "object" || now === null) {
-    const isSame = old === now && (typeof old === "string" || isPlainData(old));
-    return isSame ? "same" : checkEach(old, now);
-  }
+  if (typeof old === "string" && old === now) return holdsMarker(old) ? "marked" : "same";
+  if (typeof old !== "object" || old === null || typeof now !== "object" || now === null)
+    return old === now && isPlainData(old) ? "same" : checkEach(old, now);
   if (levels === 0 || !isPlain(old) || !isPlain(now)) return "not-data";
 
   if (Array.isArray(old) && Array.isArray(now)) return compareElements(old, now, levels - 1);
@@ -31,7 +36,7 @@ function compareElements(old: readonly unknown[], now: readonly unknown[], level
   for (let index = 0; index < old.length; index++) {
     const inner = compareData(old[index], now[index], levels);
     if (inner === "not-data") return inner;
-    if (inner === "different") likeness = inner;
+    if (inner === "different" || likeness === "same") likeness = inner;
   }
   return likeness;
 }
@@ -42,10 +47,11 @@ function compareMembers(old: Members, now: Members, levels: number): Likeness {
   let index = 0;
   for (const key in old) {
     if (key !== keys[index++]) return checkEach(old, now);
+    if (likeness === "same" && holdsMarker(key)) likeness = "marked";
 
     const inner = compareData(old[key], now[key], levels);
     if (inner === "not-data") return inner;
-    if (inner === "different") likeness = inner;
+    if (inner === "different" || likeness === "same") likeness = inner;
   }
   return index === keys.length ? likeness : checkEach(old, now);
 }

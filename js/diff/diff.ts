@@ -1,12 +1,14 @@
 // Passes two objects to `resource_diff::diff`, which makes the decision.
 
-import { type EncodedPair, encodePair } from "../bridge/encode-pair.js";
+import { type EncodedPair, encodePair, likenessOf } from "../bridge/encode-pair.js";
 import type { SampleTest } from "../bridge/ignored.js";
 import type { LiveValues } from "../bridge/live-values.js";
+import type { Likeness } from "../bridge/same-data.js";
 import { checkDocument, checkOptions } from "./arguments.js";
 import { runtime } from "./module.js";
 import { rulesFor } from "./rules.js";
 import type { Diff, DiffOptions } from "./types.js";
+import { unchangedDiff } from "./unchanged.js";
 
 /**
  * Decides what an existing resource needs, from its old and new properties.
@@ -27,9 +29,15 @@ export function diff<Word extends string = string>(
   checkDocument(now, "new");
   checkOptions(options);
 
-  const { oldText, newText } = encodeStrictly(old, now, options);
+  const { rules, type, replacer } = options;
+  const likeness = likenessOf(old, now, replacer);
+  const decide = () => decideInModule(encodeStrictly(old, now, options, likeness), options);
+  return likeness === "same" ? unchangedDiff(old, rulesFor(rules, type), type, decide) : decide();
+}
+
+function decideInModule({ oldText, newText }: EncodedPair, options: DiffOptions): Diff {
   const { rules, type, oldIs } = options;
-  const handle = rulesFor(rules, type);
+  const { handle } = rulesFor(rules, type);
   const result: Diff | string = runtime.call(() =>
     handle.diff(runtime.buffer(oldText), runtime.buffer(newText), type, oldIs === "state"),
   );
@@ -39,9 +47,9 @@ export function diff<Word extends string = string>(
 }
 
 /** Encodes as `compare` does, but throws where that warns of hidden state. */
-function encodeStrictly(old: object, now: object, options: DiffOptions): EncodedPair {
+function encodeStrictly(old: object, now: object, options: DiffOptions, likeness: Likeness): EncodedPair {
   const live: LiveValues = { replacer: options.replacer, warnings: [], hasSecrets: false, isStrict: true };
-  const pair = encodePair(old, now, live, sampleTest(options));
+  const pair = encodePair(old, now, live, sampleTest(options), likeness);
 
   const hidden = live.warnings[0];
   if (hidden !== undefined)
@@ -51,7 +59,7 @@ function encodeStrictly(old: object, now: object, options: DiffOptions): Encoded
 
 function sampleTest({ rules, type }: DiffOptions): SampleTest {
   return (old, now, expected) => {
-    const handle = rulesFor(rules, type);
+    const { handle } = rulesFor(rules, type);
     const classify = () => handle.classifySample(runtime.buffer(old), runtime.buffer(now), type);
     return runtime.call(classify) === expected;
   };

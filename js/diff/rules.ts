@@ -6,11 +6,17 @@ import type { RulesHandle } from "../wasm/diff.js";
 import { checkDefined } from "./arguments.js";
 import { runtime } from "./module.js";
 
+export interface ParsedRules {
+  handle: RulesHandle;
+  /** False if no rule has the keyword `stable`. */
+  mayHaveStable: boolean;
+}
+
 /** Beyond either limit, the cache starts over. That bounds the memory if every call has other rules. */
 const MAX_CACHED_TEXTS = 4096;
 const MAX_CACHED_LENGTH = 2_000_000;
 
-const emptyCache = () => ({ handles: new Map<string, RulesHandle>(), length: 0, instance: runtime.instance });
+const emptyCache = () => ({ entries: new Map<string, ParsedRules>(), length: 0, instance: runtime.instance });
 let cache = emptyCache();
 
 /** The rule objects that were valid as a whole when they were first passed. */
@@ -21,7 +27,7 @@ const checked = new WeakSet<object>();
  *
  * @throws TypeError if a rule is invalid.
  */
-export function rulesFor(rules: RuleObject, type: string | undefined): RulesHandle {
+export function rulesFor(rules: RuleObject, type: string | undefined): ParsedRules {
   if (!checked.has(rules)) {
     checkDefined(rules);
     parsed(jsonText(rules, "rules"));
@@ -35,10 +41,10 @@ export function rulesFor(rules: RuleObject, type: string | undefined): RulesHand
 const hasEntry = (rules: RuleObject, type: string): boolean =>
   Object.hasOwn(rules, type) && isPlainObject(rules[type]);
 
-function parsed(text: string): RulesHandle {
+function parsed(text: string): ParsedRules {
   // A trap discards the module's memory, and with it everything that the handles point to.
   if (cache.instance !== runtime.instance) cache = emptyCache();
-  const known = cache.handles.get(text);
+  const known = cache.entries.get(text);
   if (known !== undefined) return known;
 
   const handle = runtime.call(({ RulesHandle }) => new RulesHandle(runtime.buffer(text)));
@@ -48,15 +54,16 @@ function parsed(text: string): RulesHandle {
     throw new TypeError(refusal);
   }
 
-  remember(text, handle);
-  return handle;
+  const rules = { handle, mayHaveStable: text.includes("stable") };
+  remember(text, rules);
+  return rules;
 }
 
-function remember(text: string, handle: RulesHandle): void {
-  if (cache.handles.size >= MAX_CACHED_TEXTS || cache.length > MAX_CACHED_LENGTH) {
-    for (const each of cache.handles.values()) each.free();
+function remember(text: string, rules: ParsedRules): void {
+  if (cache.entries.size >= MAX_CACHED_TEXTS || cache.length > MAX_CACHED_LENGTH) {
+    for (const { handle } of cache.entries.values()) handle.free();
     cache = emptyCache();
   }
-  cache.handles.set(text, handle);
+  cache.entries.set(text, rules);
   cache.length += text.length;
 }

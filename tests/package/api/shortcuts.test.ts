@@ -2,7 +2,10 @@
 
 import { describe, expect, test } from "vitest";
 import type { Options } from "whyreplace";
-import { compare, review } from "whyreplace";
+import { compare, review, unknown } from "whyreplace";
+import { type DiffOptions, diff } from "whyreplace/diff";
+import { randomResource } from "../../support/random-resources.js";
+import { scaled } from "../../support/sampling.js";
 
 describe("an unchanged resource", () => {
   const plan = (after: string) =>
@@ -33,6 +36,72 @@ describe("an unchanged resource", () => {
     expect(review(resources, { rules: { a: { id: "stable" } } }).resources[0]?.verdict.stables).toEqual([
       "id",
     ]);
+  });
+});
+
+describe("`diff` on equal documents", () => {
+  /** The result or the refusal. */
+  function answer(document: object, options: DiffOptions) {
+    try {
+      return diff(document, structuredClone(document), options);
+    } catch (error) {
+      return error;
+    }
+  }
+
+  /** A replacer forces the full comparison. */
+  const fullAnswer = (document: object, options: DiffOptions) =>
+    answer(document, { ...options, replacer: (_, value) => value });
+
+  test("matches the module's result on seeded documents and rules", () => {
+    const actions = new Set<unknown>();
+    for (let seed = 1; seed <= scaled(350); seed++) {
+      const { rules, pairs } = randomResource(seed, 4);
+      for (const document of pairs.flatMap(({ old, now }) => [old, now])) {
+        const oldIs = document === pairs[0]?.old ? "state" : "inputs";
+        const options: DiffOptions = { rules: { topic: rules }, type: "topic", oldIs };
+        const expected = fullAnswer(document, options);
+        expect(answer(document, options), JSON.stringify([document, options])).toEqual(expected);
+        actions.add(Object(expected).action);
+      }
+    }
+    expect(actions).toEqual(new Set(["no-op", "update", "replace", undefined]));
+  });
+
+  test.each([
+    ["an unknown value", [{ id: unknown() }]],
+    ["an asset without a hash", { "4dabf18193072939515e22adb298388d": "c44067f5952c0a294b673a41bacd8c17" }],
+  ])("replaces for %s, after a plain value did not", (_, code) => {
+    const options: DiffOptions = { rules: { "*": { code: "immutable" } }, oldIs: "inputs" };
+    expect(answer({ code: "a" }, options)).toMatchObject({ action: "no-op" });
+    expect(answer({ code }, options)).toMatchObject({ action: "replace" });
+  });
+
+  test("lists the stable keys of each document", () => {
+    const options: DiffOptions = { rules: { "*": { "*": "stable" } }, oldIs: "inputs" };
+    const documents = [{ a: 1 }, { a: 1, b: null }, { a: undefined }, { a: 2 }];
+    expect(documents.map((document) => Object(answer(document, options)).stables)).toEqual([
+      ["a"],
+      ["a", "b"],
+      [],
+      ["a"],
+    ]);
+  });
+
+  test("refuses a wrong type, after a right one", () => {
+    const rules = { topic: {} };
+    expect(answer({}, { rules, type: "topic", oldIs: "inputs" })).toMatchObject({ action: "no-op" });
+    expect(answer({}, { rules, type: "topics", oldIs: "inputs" })).toBeInstanceOf(TypeError);
+  });
+
+  test("returns a new result each time", () => {
+    const options: DiffOptions = { rules: { "*": { edited: ["computed", "stable"] } }, oldIs: "inputs" };
+    const expected = fullAnswer({}, options);
+    for (let call = 0; call < 3; call++) {
+      const result = Object(answer({}, options));
+      expect(result).toEqual(expected);
+      for (const list of Object.values(result).filter(Array.isArray)) list.push("edited");
+    }
   });
 });
 

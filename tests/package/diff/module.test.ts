@@ -1,6 +1,6 @@
 // The rules that `diff` keeps in its module.
 
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { diff } from "whyreplace/diff";
 import { runtime } from "#package/diff/module.js";
 
@@ -33,6 +33,22 @@ test("memory stops growing if every call has new rules", () => {
   };
   const warm = memoryAfter("a");
   expect(memoryAfter("b")).toBeLessThan(1.1 * warm);
+});
+
+test("an unchanged resource reaches the module once, until the cache is full", () => {
+  const rules = { "*": { unchanged: ["computed", "stable"] } };
+  const callsFor = (document: object) => {
+    const call = vi.spyOn(runtime, "call");
+    diff(document, { ...document }, { rules, oldIs: "inputs" });
+    const count = call.mock.calls.length;
+    call.mockRestore();
+    return count;
+  };
+  expect(callsFor({ size: 1 })).toBeGreaterThan(0);
+  expect(callsFor({ size: 2 })).toBe(0);
+
+  for (let index = 0; index < 4096; index++) diff({ [index]: 1 }, { [index]: 1 }, { rules, oldIs: "inputs" });
+  expect(callsFor({ size: 3 })).toBe(1);
 });
 
 test("the same rules work after a trap", () => {
