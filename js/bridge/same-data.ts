@@ -29,6 +29,10 @@ export function compareData(old: unknown, now: unknown, levels = LEVELS): Likene
 const checkEach = (old: unknown, now: unknown): Likeness =>
   isPlainData(old) && isPlainData(now) ? "different" : "not-data";
 
+/** A difference outranks a marker. */
+const combined = (earlier: Likeness, later: Likeness): Likeness =>
+  earlier === "different" ? earlier : later;
+
 function compareElements(old: readonly unknown[], now: readonly unknown[], levels: number): Likeness {
   if (old.length !== now.length) return checkEach(old, now);
 
@@ -36,7 +40,7 @@ function compareElements(old: readonly unknown[], now: readonly unknown[], level
   for (let index = 0; index < old.length; index++) {
     const inner = compareData(old[index], now[index], levels);
     if (inner === "not-data") return inner;
-    if (inner === "different" || likeness === "same") likeness = inner;
+    if (inner !== "same") likeness = combined(likeness, inner);
   }
   return likeness;
 }
@@ -51,7 +55,7 @@ function compareMembers(old: Members, now: Members, levels: number): Likeness {
 
     const inner = compareData(old[key], now[key], levels);
     if (inner === "not-data") return inner;
-    if (inner === "different" || likeness === "same") likeness = inner;
+    if (inner !== "same") likeness = combined(likeness, inner);
   }
   return index === keys.length ? likeness : checkEach(old, now);
 }

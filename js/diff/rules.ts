@@ -8,7 +8,7 @@ import { runtime } from "./module.js";
 
 export interface ParsedRules {
   handle: RulesHandle;
-  /** False if no rule has the keyword `stable`. */
+  /** Whether their text has the word `stable`, as a keyword or in a path. */
   mayHaveStable: boolean;
 }
 

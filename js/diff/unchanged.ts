@@ -29,7 +29,10 @@ export function unchangedDiff(
   return result;
 }
 
-/** Everything but the rules on which the result depends. `stables` lists keys of the document. */
+/**
+ * Everything but the rules on which the result depends. `stables` lists keys of the document. `oldIs` matters
+ * only for keys that differ.
+ */
 function shapeOf(document: object, { mayHaveStable }: ParsedRules, type = ""): string {
   if (!mayHaveStable) return type;
 

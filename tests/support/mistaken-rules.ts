@@ -38,13 +38,15 @@ export function refusalOf(old: object, now: object, options: DiffOptions): strin
   }
 }
 
+const namesIn = (list: string) => list.slice(1, -1).split("` and `");
+
 /** Edits one entry, and returns whether the message has a remedy. */
 function correct(paths: Paths, path: string, message: string): boolean {
   const wordsAt = (pattern: string) => [paths[pattern] ?? []].flat();
 
-  const [, keywords, members] = /: (`.+?`) cannot apply inside .* members, `(.+)`$/.exec(message) ?? [];
+  const [, keywords, members] = /: (`.+?`) cannot apply inside .* members, (`.+`)$/.exec(message) ?? [];
   if (keywords !== undefined && members !== undefined) {
-    paths[members] = [...wordsAt(members), ...keywords.slice(1, -1).split("`, `")];
+    for (const pattern of namesIn(members)) paths[pattern] = [...wordsAt(pattern), ...namesIn(keywords)];
     return true;
   }
 

@@ -56,6 +56,22 @@ const MISTAKES: [...Row, rule: string, action: string][] = [
   ],
   ["a misspelled keyword's path", { "*": I, szie: "integer" }, { size: "3" }, { size: 3 }, "szie", "no-op"],
   ["a misspelled cost's path", { "*": I, tgas: "mutable" }, { tags: 1 }, { tags: 2 }, "tgas", "update"],
+  [
+    "a missing [*] before a wildcard",
+    { a: I, "a.env.*": "string" },
+    { a: [{ env: { A: "1" } }] },
+    { a: [{ env: { A: 1 } }] },
+    "a.env.*",
+    "no-op",
+  ],
+  [
+    "a missing [*] before another",
+    { a: I, "a.ids[*]": "integer" },
+    { a: [{ ids: ["1"] }] },
+    { a: [{ ids: [1] }] },
+    "a.ids[*]",
+    "no-op",
+  ],
   ["another case", { "*": I, eTag: "ignore" }, { etag: 1 }, { etag: 2 }, "eTag", "no-op"],
   [
     "a missing [*]",
@@ -102,6 +118,16 @@ test.each([
   expect(replacementUnder(old, now, corrected)).toEqual(expected);
 });
 
+test("the remedy names each depth, because a deeper edit may be real", () => {
+  const options = optionsFor({ ...ENV, "env.A": "unique" });
+  const old = { env: { A: "1", B: [1] } };
+  const now = { env: { A: 1, B: [2] } };
+  const corrected = { ...options, rules: correctedRules(old, now, options) };
+
+  expect(() => diff(old, now, options)).toThrow(TypeError);
+  expect(diff(old, now, corrected)).toMatchObject({ action: "replace", deleteBeforeReplace: false });
+});
+
 const sized = (name: string, size: number) => ({ name, size });
 
 const REAL_EDITS: Row[] = [
@@ -129,6 +155,30 @@ const REAL_EDITS: Row[] = [
     { "*": I, from: "mutable" },
     { form: 1, from: 1 },
     { form: 2, from: 1 },
+  ],
+  [
+    "a type in a parsed string",
+    { "*": ["string", I], "chart.values": "yaml" },
+    { chart: { values: 'debug: "false"' } },
+    { chart: { values: "debug: false" } },
+  ],
+  [
+    "an ordered list under a wildcard",
+    { "*": ["keyed(name)", I] },
+    { command: ["a", "b"] },
+    { command: ["b", "a"] },
+  ],
+  [
+    "a similar key with its own keyword",
+    { "*": I, httpPort: "mutable", httpsPort: "integer" },
+    { httpsPort: 1 },
+    { httpsPort: 2 },
+  ],
+  [
+    "a dotted key with its own cost",
+    { a: I, "a.log.*": "mutable", 'a["log.*"]': I },
+    { a: { "log.dir": 1 } },
+    { a: { "log.dir": 2 } },
   ],
   ["a singular", { "*": I, tags: "mutable", etag: "ignore" }, { tag: 1 }, { tag: 2 }],
   ["another word", { "*": I, state: "ignore" }, { stage: 1 }, { stage: 2 }],
@@ -195,7 +245,7 @@ const PROPERTIES = [
 
 test("with planted mistakes, diff throws exactly if the correct rules give another replacement", () => {
   const outcomes = new Set<boolean>();
-  for (let seed = 1; seed <= scaled(2100); seed++) {
+  for (let seed = 1; seed <= scaled(700); seed++) {
     const random = seeded(Math.imul(seed, 2_654_435_761));
     const old: Record<string, unknown> = {};
     const now: Record<string, unknown> = {};

@@ -2,7 +2,7 @@
 //! position, although the rule says that their order does not matter.
 
 use super::forcing_paths::ForcingPath;
-use super::repair::Repair;
+use super::repair::{Repair, ends_in_wildcard};
 use crate::compare::{Differences, element_state, key_names, key_of};
 use crate::normalize::{self, NormalValue};
 use crate::rules::{EqualityWord, Rule, Term, Word};
@@ -20,10 +20,12 @@ pub fn list_key_repairs(differences: &Differences, forcing: &[ForcingPath]) -> V
     for &ForcingPath { path, .. } in forcing {
         let Some(rule) = &differences.rule_state(path).resolved.equality else { continue };
         let Some(names) = key_names(&rule.equalities) else { continue };
+        if ends_in_wildcard(rule) || suspects.iter().any(|other| Rc::ptr_eq(other, rule)) {
+            continue;
+        }
 
-        let is_new = !suspects.iter().any(|other| Rc::ptr_eq(other, rule));
         let has_bad_keys = |side| has_absent_or_repeated_key(differences, path, side, &names);
-        if is_new && (has_bad_keys(Side::Old) || has_bad_keys(Side::New)) {
+        if has_bad_keys(Side::Old) || has_bad_keys(Side::New) {
             suspects.push(rule);
         }
     }
@@ -76,18 +78,19 @@ fn is_matched_by_key(differences: &Differences, path: PathId, rule: &Rc<Rule>) -
         return false;
     }
 
-    // An element's parent is the normalized list. The rule is on the list as written.
-    let list_rule = &differences.rule_state(paths.parent(paths.parent(path))).resolved.equality;
+    // The rule is on the list as written, which is the parent of the normalized list.
+    let normalized_list = paths.parent(path);
+    let list_rule = &differences.rule_state(paths.parent(normalized_list)).resolved.equality;
     if !list_rule.as_ref().is_some_and(|other| Rc::ptr_eq(other, rule)) {
         return false;
     }
 
     let names = key_names(&rule.equalities).unwrap_or_default();
-    let has_key = |side| {
+    let is_keyless = |side| {
         let document = differences.pair_at(path).side(side);
-        paths.values(path).side(side).is_none_or(|element| !lacks_key(document, element, &names))
+        paths.values(path).side(side).is_some_and(|element| lacks_key(document, element, &names))
     };
-    has_key(Side::Old) && has_key(Side::New)
+    !is_keyless(Side::Old) && !is_keyless(Side::New)
 }
 
 fn repair(rule: &Rule) -> Repair {
@@ -95,8 +98,8 @@ fn repair(rule: &Rule) -> Repair {
     words.push(Term::new(Word::Equality(EqualityWord::Set), ""));
 
     let message = format!(
-        "an element of `{}` lacks the key of `keyed` or repeats it, so the list's order would force \
-         replacement; name keys that tell the elements apart, or use `set`",
+        "an element of `{}` lacks the key of `keyed` or repeats it, so the list's order would decide \
+         the replacement; name keys that tell the elements apart, or use `set`",
         rule.pattern
     );
     let problem = Problem::new(Code::KeyNotUnique, message, rule.span);

@@ -2,7 +2,7 @@
 //!
 //! A wrong guess blocks a real edit, so only the clearest slips count.
 
-use super::misspellings::{Misspelling, misspelled_rules};
+use super::misspellings::{Misspelling, misspelled_rules, with_elements, without_typo};
 use super::repair::Repair;
 use super::spelling_index::{SpellingIndex, folded};
 use super::usage::unused_rules;
@@ -15,7 +15,10 @@ use std::rc::Rc;
 /// Returns at most one repair for each rule. `index` must have all rules.
 pub fn path_repairs(sites: &DecidedSites, index: &SpellingIndex) -> Vec<Repair> {
     let rules = sites.differences.rules().rules();
-    let mut found = misspelled_rules(sites, SiteDecision::forces_replace, index, rules, &is_clear_slip);
+    let mut found = misspelled_rules(sites, SiteDecision::forces_replace, index, rules, &correct_clear_slip);
+
+    // If another rule has the corrected path, its author knows both keys.
+    found.retain(|misspelling| rules.iter().all(|rule| rule.pattern != misspelling.meant));
     if found.is_empty() {
         return Vec::new();
     }
@@ -26,13 +29,20 @@ pub fn path_repairs(sites: &DecidedSites, index: &SpellingIndex) -> Vec<Repair> 
     found.into_iter().map(repair).collect()
 }
 
-/// `meant` has either another spelling of one key, or the same keys with `[*]` in other places.
-fn is_clear_slip(rule: &Rule, meant: &Path) -> bool {
-    match rule.pattern.keys().zip(meant.keys()).find(|(written, key)| written != key) {
-        Some((written, key)) => is_clear_typo(written, key),
-        // A correct rule for the elements of a list matches nothing while that list is empty or null.
-        None => rule.pattern.0.last() != Some(&Step::AnyElement),
+/// The pattern that would match `path`, if the rule has a clear typo at `depth`, or a wrong `[*]` before it.
+fn correct_clear_slip(Rule { pattern, .. }: &Rule, path: &Path, depth: usize) -> Option<Path> {
+    if let (Some(Step::Key(written)), Step::Key(key)) = (pattern.0.get(depth), &path.0[depth])
+        && written != key
+        && is_clear_typo(written, key)
+    {
+        return without_typo(pattern, path, depth);
     }
+
+    // Keep the wildcards at the end. A correct `zones[*]` also matches nothing while that list is empty.
+    let (named, wildcards) = pattern.0.split_at(pattern.0.iter().rposition(Step::is_named)? + 1);
+    let mut meant = with_elements(named, path, depth)?;
+    meant.0.extend_from_slice(wildcards);
+    Some(meant)
 }
 
 /// Whether two keys differ only in case and separators, and perhaps by one swap or one inner letter. So

@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 /// Returns what a rule's pattern should be to match a path, if it has one kind of mistake in the step at a
 /// depth.
-type Correction<'c> = &'c dyn Fn(&Rule, &Path, usize) -> Option<Path>;
+pub type Correction<'c> = &'c dyn Fn(&Rule, &Path, usize) -> Option<Path>;
 
 /// A rule, and the pattern that it was probably meant to have.
 pub struct Misspelling<'r> {
@@ -35,18 +35,24 @@ pub fn misspelled_costs(
     may_match_elsewhere: &dyn Fn(&Rule) -> bool,
 ) -> Vec<Problem> {
     let forcing = forcing_rules(unused);
-    let found = misspelled_rules(sites, is_searched, index, &forcing, &|rule, _| !may_match_elsewhere(rule));
+    let correct = |rule: &Rule, path: &Path, depth: usize| {
+        if may_match_elsewhere(rule) {
+            return None;
+        }
+        without_typo(&rule.pattern, path, depth).or_else(|| with_elements(&rule.pattern.0, path, depth))
+    };
+    let found = misspelled_rules(sites, is_searched, index, &forcing, &correct);
     found.iter().map(cost_warning).collect()
 }
 
-/// Finds the `rules` that would match the path of a searched difference but for missing quotes, or for a typo
-/// whose correction `is_plausible`. `index` must have those rules, and may have more.
+/// Finds the `rules` that would match the path of a searched difference but for missing quotes, or for a mistake
+/// that `correct_spelling` finds. `index` must have those rules, and may have more.
 pub fn misspelled_rules<'r>(
     sites: &DecidedSites,
     is_searched: fn(SiteDecision) -> bool,
     index: &SpellingIndex,
     rules: &'r [Rc<Rule>],
-    is_plausible: &dyn Fn(&Rule, &Path) -> bool,
+    correct_spelling: Correction,
 ) -> Vec<Misspelling<'r>> {
     let mut suspects = index.select(rules);
     let Some(longest) = suspects.iter().flatten().map(|rule| rule.pattern.0.len()).max() else {
@@ -55,9 +61,6 @@ pub fn misspelled_rules<'r>(
     // Search twice as deep as the pattern is long, because the rule may lack a `[*]` after each key.
     let max_depth = 2 * longest;
 
-    let without_typo = |rule: &Rule, path: &Path, depth: usize| {
-        corrected(&rule.pattern, path, depth).filter(|meant| is_plausible(rule, meant))
-    };
     let mut found = Vec::new();
     for (_, context) in sites.contexts(is_searched) {
         let paths = changed_paths(&context, max_depth);
@@ -84,7 +87,7 @@ pub fn misspelled_rules<'r>(
         }
         for path in &paths {
             for (depth, step) in path.0.iter().enumerate() {
-                check(path, depth, step, &without_typo);
+                check(path, depth, step, correct_spelling);
             }
         }
     }
@@ -132,19 +135,24 @@ fn changed_paths(context: &SiteContext, max_depth: usize) -> BTreeSet<Path> {
     paths
 }
 
-/// The pattern that would match `path`, if `pattern` has a typo in the key at `depth`, or ends with that key
-/// and has a wrong `[*]`.
-fn corrected(pattern: &Path, path: &Path, depth: usize) -> Option<Path> {
-    if has_typo_at(pattern, path, depth) {
-        let mut meant = pattern.clone();
-        meant.0[depth] = path.0[depth].clone();
-        return Some(meant);
+/// The pattern that would match `path`, if `pattern` has a typo in the key at `depth`.
+pub fn without_typo(pattern: &Path, path: &Path, depth: usize) -> Option<Path> {
+    if !has_typo_at(pattern, path, depth) {
+        return None;
     }
+
+    let mut meant = pattern.clone();
+    meant.0[depth] = path.0[depth].clone();
+    Some(meant)
+}
+
+/// The pattern that would match `path`, if `pattern` ends with the key at `depth`, and has a wrong `[*]`.
+pub fn with_elements(pattern: &[Step], path: &Path, depth: usize) -> Option<Path> {
     let as_pattern =
         |step: &Step| if Step::AnyElement.covers(step) { Step::AnyElement } else { step.clone() };
     let meant = Path(path.0[..=depth].iter().map(as_pattern).collect());
     let is_key = |step: &&Step| **step != Step::AnyElement;
-    (meant != *pattern && meant.0.iter().filter(is_key).eq(pattern.0.iter().filter(is_key))).then_some(meant)
+    (meant.0 != pattern && meant.0.iter().filter(is_key).eq(pattern.iter().filter(is_key))).then_some(meant)
 }
 
 /// The steps that a key would be read as without its quotes, if they are several.

@@ -1,6 +1,6 @@
 //! The result of guessing what a mistaken rule was meant to be.
 
-use crate::rules::{Rules, Term};
+use crate::rules::{Rule, Rules, Term};
 use json_diff::diagnostic::Problem;
 use json_diff::path::Path;
 
@@ -22,4 +22,9 @@ pub fn repaired(rules: &Rules, repairs: &[Repair]) -> Rules {
         added.extend(repair.patterns.iter().map(|pattern| (pattern.clone(), repair.words.clone())));
     }
     rules.behind(overrides).before(fallbacks)
+}
+
+/// Such a rule meets values of every kind on purpose, so a misfit says little about its author's intent.
+pub fn ends_in_wildcard(rule: &Rule) -> bool {
+    rule.pattern.0.last().is_some_and(|step| !step.is_named())
 }

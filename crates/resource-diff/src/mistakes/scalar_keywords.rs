@@ -1,7 +1,7 @@
 //! Repairs a keyword for scalars that meets two lists or objects: `env: string` becomes `env.*: string`.
 
 use super::forcing_paths::ForcingPath;
-use super::repair::Repair;
+use super::repair::{Repair, ends_in_wildcard};
 use crate::compare::Differences;
 use crate::name_list::listed;
 use crate::normalize::NormalValue;
@@ -12,34 +12,41 @@ use json_diff::kinds::ChangeKind;
 use json_diff::path::{Path, Step};
 use std::rc::Rc;
 
+/// A rule whose keywords stop short of some forcing differences.
+struct Misfit<'r> {
+    rule: &'r Rc<Rule>,
+    /// The first list or object that it meets.
+    container: PathId,
+    /// The depths of those differences.
+    depths: Vec<usize>,
+}
+
 /// Returns at most one repair for each rule.
 pub fn scalar_keyword_repairs(differences: &Differences, forcing: &[ForcingPath]) -> Vec<Repair> {
-    let mut misfits: Vec<(&Rc<Rule>, ForcingPath)> = Vec::new();
-    for &here in forcing {
-        let Some(rule) = &differences.rule_state(here.path).resolved.equality else { continue };
+    let mut misfits: Vec<Misfit> = Vec::new();
+    for ForcingPath { path, depths } in forcing {
+        let Some(rule) = &differences.rule_state(*path).resolved.equality else { continue };
         if !rule.equalities.iter().any(|term| is_for_members(rule, term))
             || rule.equalities.iter().any(expects_container)
-            || !has_two_containers(differences, here.path)
+            || !has_two_containers(differences, *path)
         {
             continue;
         }
 
-        // A pattern can match many paths. Keep the one that needs the deepest repair.
-        match misfits.iter_mut().find(|(other, _)| Rc::ptr_eq(other, rule)) {
-            Some((_, kept)) if kept.deepest < here.deepest => *kept = here,
-            Some(_) => {}
-            None => misfits.push((rule, here)),
+        match misfits.iter_mut().find(|misfit| Rc::ptr_eq(misfit.rule, rule)) {
+            Some(misfit) => misfit.depths.extend(depths),
+            None => misfits.push(Misfit { rule, container: *path, depths: depths.clone() }),
         }
     }
 
-    misfits.into_iter().map(|(rule, here)| repair(differences, rule, here)).collect()
+    misfits.iter().map(|misfit| repair(differences, misfit)).collect()
 }
 
-/// Whether a keyword was probably meant for the members of a list or object. A wildcard meets those on
-/// purpose, so there only a type conversion counts: a nested change of case may well be a real edit.
+/// Whether a keyword was probably meant for the members of a list or object. Under a wildcard, only a type
+/// conversion counts: a nested change of case may well be a real edit.
 fn is_for_members(rule: &Rule, term: &Term) -> bool {
     let Some(word) = term.word.equality() else { return false };
-    if rule.pattern.0.last().is_some_and(Step::is_named) {
+    if !ends_in_wildcard(rule) {
         return word.is_of_scalars();
     }
     matches!(word, EqualityWord::String | EqualityWord::Integer | EqualityWord::Boolean)
@@ -60,25 +67,30 @@ fn has_two_containers(differences: &Differences, path: PathId) -> bool {
     is_container(Side::Old) && is_container(Side::New)
 }
 
-/// Applies the keywords at each level down to the deepest forcing difference.
-fn repair(differences: &Differences, rule: &Rule, here: ForcingPath) -> Repair {
+/// Applies the keywords at each depth that has a forcing difference.
+fn repair(differences: &Differences, Misfit { rule, container, depths }: &Misfit) -> Repair {
     // A secret is one difference, whose depth is the rule's own. Its members are one level deeper.
-    let first_depth = rule.pattern.0.len() + 1;
-    let last_depth = here.deepest.min(STEPS).max(first_depth);
-    let patterns = (first_depth..=last_depth).map(|depth| members_of(&rule.pattern, depth)).collect();
+    let shallowest = rule.pattern.0.len() + 1;
+    let is_needed = |wanted: &usize| depths.iter().any(|depth| shallowest.max(*depth) == *wanted);
+    let patterns: Vec<Path> =
+        (shallowest..=STEPS).filter(is_needed).map(|depth| members_of(&rule.pattern, depth)).collect();
     let words: Vec<Term> =
         rule.equalities.iter().filter(|term| is_for_members(rule, term)).cloned().collect();
 
-    let path = differences.paths.path(&differences.pairs, here.path).with_any_element();
-    let names: Vec<String> = words.iter().map(Term::to_string).collect();
     let message = format!(
-        "{} cannot apply inside `{path}`, so an equivalent value there would force replacement; add a \
-         rule for the members, `{}`",
-        listed(names.iter().map(String::as_str), ", "),
-        members_of(&rule.pattern, last_depth)
+        "{} cannot apply inside `{}`, so an equivalent value there would force replacement; add a rule for \
+         the members, {}",
+        quoted(&words),
+        differences.paths.path(&differences.pairs, *container).with_any_element(),
+        quoted(&patterns)
     );
     let problem = Problem::new(Code::WordForElements, message, rule.span);
     Repair { problem, patterns, words, overrides: false }
+}
+
+fn quoted(items: &[impl ToString]) -> String {
+    let texts: Vec<String> = items.iter().map(ToString::to_string).collect();
+    listed(texts.iter().map(String::as_str), " and ")
 }
 
 /// Extends a pattern with wildcards.
