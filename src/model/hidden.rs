@@ -172,6 +172,13 @@ impl ResourceSide<'_> {
         }
     }
 
+    /// Whether an object or list has hidden members, and no printed scalar at any depth.
+    pub fn hides_all_members(self, path: &Path) -> bool {
+        let Seen::Present(node) = self.at(path) else { return false };
+        self.has_gap_within(node, path)
+            && self.document.descendants(node).all(|inner| self.is_container(inner))
+    }
+
     /// Whether a list is unset, or has no elements.
     pub fn is_empty_list(self, path: &Path) -> Truth {
         match self.at(path) {

@@ -184,3 +184,19 @@ Resources
     expect(toText(review(planText("replace", body)))).toMatchSnapshot();
   });
 });
+
+test.each([
+  ["a member", ["     └─ [~] .Enabled:"]],
+  ["a nested member", ["     └─ [~] .Disk:", "         └─ [~] .Enabled:"]],
+])("`cdk diff` shows no value for a property if it omits %s", (_, members) => {
+  const lines = [
+    "Stack Shop",
+    "Resources",
+    "[~] AWS::Elasticsearch::Domain Search Search1A2B3C4D may be replaced",
+    " └─ [~] EncryptionAtRestOptions (may cause replacement)",
+    ...members,
+  ];
+  const [resource] = review(`${lines.join("\n")}\n`).resources;
+
+  expect(resource?.rows).toMatchObject([{ old: null, new: null, forcesReplace: true }]);
+});

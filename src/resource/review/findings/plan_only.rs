@@ -57,7 +57,7 @@ pub fn finding(
     documents: &Documents,
     assessed: &AssessedDifference,
 ) -> Finding {
-    let AssessedDifference { path, cause, forces_replace, .. } = assessed;
+    let AssessedDifference { path, cause, .. } = assessed;
     let decision = &explained.decision;
 
     let sides = sides(documents, path);
@@ -66,30 +66,32 @@ pub fn finding(
     let masked = [MaskReason::Declared, MaskReason::Guessed]
         .into_iter()
         .find(|reason| reasons.contains(&Some(*reason)));
-    let [old, new] = sides.map(|(document, node)| node.map(|node| shown(document, node, masked)));
+    // If the text omits every member, show no value, because it would look empty.
+    let [old, new] = if documents.sides().iter().all(|side| side.hides_all_members(path)) {
+        [None, None]
+    } else {
+        sides.map(|(document, node)| node.map(|node| shown(document, node, masked)))
+    };
 
     let name = path.to_string();
-    let replacement_note = if *forces_replace { " Forces replacement." } else { "" };
     let [has_old, has_new] =
         sides.map(|(document, node)| node.is_some_and(|node| document.kind(node) != NodeKind::Null));
     let is_output = decision.options.old_is == Some(OldIs::State) && has_old && !has_new;
     let message = match cause {
         _ if is_output => format!("`{name}` is in the state, but is not an input."),
         Cause::WriteOnly => {
-            format!("`{name}` is marked as changed, but the plan omits its value.{replacement_note}")
+            format!("`{name}` is marked as changed, but the plan omits its value.")
         }
-        Cause::Masked => format!("`{name}` changes (sensitive value).{replacement_note}"),
+        Cause::Masked => format!("`{name}` changes (sensitive value)."),
         _ if decision.plan_metadata.reformatted.meet(path) => {
-            format!("Only the whitespace of `{name}` changes.{replacement_note}")
+            format!("Only the whitespace of `{name}` changes.")
         }
         _ if decision.plan_metadata.gaps.is_some() => {
-            format!(
-                "`{name}` is marked as changed, but the text does not show the difference.{replacement_note}"
-            )
+            format!("`{name}` is marked as changed, but the text does not show the difference.")
         }
         _ => format!(
             "`{name}` is marked as changed, but both values look identical. The difference may be one that \
-             the plan does not record, such as list versus set.{replacement_note}"
+             the plan does not record, such as list versus set."
         ),
     };
     Finding { old, new, ..assessed.finding(message) }
