@@ -67,7 +67,7 @@ export const DYNAMIC_VARIANTS: Partial<Templates> = {
     more: `If the service sets the value, allow for that in ${DIFF}: ignoring changes only restores the old input.`,
   }),
   ReadsEmpty: ({ properties }, { target }) => ({
-    reading: `The state holds ${namesIn(properties)} as empty.`,
+    reading: `The state holds ${namesIn(properties)} as empty: that is drift, unless the provider does not return ${it(properties)}.`,
     text: "If the object has the value, return it from the provider's `create`, `update` and `read` methods.",
     more: sentences(
       REVERTS_DRIFT,

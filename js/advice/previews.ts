@@ -20,11 +20,9 @@ const fromTo = (providers: AddressMove | null): string =>
 export const PREVIEWS = {
   EqualInputs: ({ properties, isProvider }, { target }) => ({
     reading: sentences(
-      properties.length > 0
-        ? `Both values of ${namesIn(properties)} look the same.`
-        : "No visible input differs.",
-      target.action === "replace" ? "Unless you passed `--replace`, that" : "That",
-      "suggests a provider bug or upgrade.",
+      properties.length > 0 && `Both values of ${namesIn(properties)} look the same.`,
+      target.action === "replace" ? "Unless you passed `--replace`, such" : "Such",
+      "a diff suggests a provider bug or upgrade.",
     ),
     text: isProvider ? "Upgrade the provider package or pin its previous version." : "Run `pulumi refresh`.",
     more: isProvider

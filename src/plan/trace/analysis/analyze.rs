@@ -30,7 +30,7 @@ use super::drift::Drift;
 use super::grouping::grouping_keys;
 use super::other_values::may_be_rewritten;
 use super::reassess::{is_generated, mark_moved_values, shared_doubt};
-use super::weak_evidence::{drop_unproven_changes, drop_weak_causes, is_replaced_by_option};
+use super::weak_evidence::{drop_weak_causes, is_replaced_by_option, without_unproven};
 use crate::model::{ATTRIBUTES, ChangeValues, Dependency, ResourceChange, Section, SideSpans};
 use crate::plan::trace::ReviewedPlan;
 use crate::plan::trace::graph::fixpoint::PlanInputs;
@@ -134,8 +134,8 @@ impl ReviewedPlan {
                 None
             };
 
-        let mut security = self.review_security(index, self.happens(index), reviewed, &differences);
-        drop_unproven_changes(change, &reviewed.documents, &differences, &attributes, &mut security.changes);
+        let proven = without_unproven(change, &reviewed.documents, &differences, &attributes);
+        let security = self.review_security(index, self.happens(index), reviewed, &proven);
         ResourceAnalysis { differences, attributes, grouping, security, has_weak_cause }
     }
 
@@ -159,7 +159,9 @@ impl ReviewedPlan {
                 .as_ref()
                 .and_then(value)
                 .is_some_and(|prior| value(&documents.new) == Some(prior));
-            let is_unreturned = is_same_input && difference.kind == ChangeKind::Add;
+            // If the state lacks only an element, the provider did return its list, so count it as drift.
+            let is_element = matches!(difference.path.0.last(), Some(Step::Index(_)));
+            let is_unreturned = is_same_input && difference.kind == ChangeKind::Add && !is_element;
             // An unchanged input that differs from the state counts as drift, with two exceptions for dynamic
             // resources: the state keeps the provider's old code until the next update, and a null input only
             // declares an output.

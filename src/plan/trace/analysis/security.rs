@@ -59,7 +59,7 @@ impl ReviewedPlan {
         index: ChangeId,
         action: Action,
         reviewed: &ReviewedResource,
-        differences: &[AssessedDifference],
+        differences: &[&AssessedDifference],
     ) -> SecurityReview {
         let change = &self.changes()[index];
         let mut finder = SecurityFinder {
@@ -256,11 +256,11 @@ impl<'r> SecurityFinder<'r> {
         self.change.section == Section::Drift
     }
 
-    fn check_differences(&mut self, differences: &[AssessedDifference]) {
+    fn check_differences(&mut self, differences: &[&AssessedDifference]) {
         let reviewed = self.reviewed;
         let context_of =
             |difference: &AssessedDifference| Some(reviewed.decision().sites.context(difference.site?));
-        let real = differences.iter().filter(|each| !each.really_changes().is_spurious());
+        let real = differences.iter().copied().filter(|each| !each.really_changes().is_spurious());
 
         for (attribute, inside) in by_attribute(real, |difference| &difference.path) {
             let contexts = || inside.iter().filter_map(|difference| context_of(difference));

@@ -9,7 +9,8 @@ use super::analyzed::{CausalAttribute, InputChange};
 use crate::model::ResourceChange;
 use crate::plan::trace::values::auto_names::is_regenerated_name;
 use crate::resource::{AssessedDifference, Documents};
-use crate::schema::{ChangeKind, Classification, SecurityChange};
+use crate::schema::{ChangeKind, Classification};
+use json_diff::path_set::PatternSet;
 use resource_diff::engine_keys::PROVIDER_CODE;
 
 /// Whether both sides have the same mask, and the engine does not say that the value changes.
@@ -57,23 +58,20 @@ pub fn drop_weak_causes(
     remove(attributes, &|each| is_mask(each) && (has_edit || each.path().first_name() == PROVIDER_CODE))
 }
 
-/// Two masks are a security change only if nothing else can explain the step.
-pub fn drop_unproven_changes(
+/// The differences to review for security. Two masks count only if nothing else can explain the step.
+pub fn without_unproven<'d>(
     change: &ResourceChange,
     documents: &Documents,
-    differences: &[AssessedDifference],
+    differences: &'d [AssessedDifference],
     attributes: &[CausalAttribute],
-    security: &mut Vec<SecurityChange>,
-) {
+) -> Vec<&'d AssessedDifference> {
     let is_mask = |each: &AssessedDifference| is_uncompared(change, documents, each);
-    if security.is_empty() || attributes.iter().all(|each| is_mask(&each.difference)) {
-        return;
-    }
+    let has_other_cause = attributes.iter().any(|each| !is_mask(&each.difference));
 
-    let masks = differences.iter().filter(|each| is_mask(each)).map(|each| &each.path);
-    let unreturned = attributes.iter().filter(|each| each.is_unreturned).map(CausalAttribute::path);
-    let unproven: Vec<String> = masks.chain(unreturned).map(ToString::to_string).collect();
-    security.retain(|each| !unproven.contains(&each.path));
+    let unreturned: PatternSet =
+        attributes.iter().filter(|each| each.is_unreturned).map(|each| each.path().clone()).collect();
+    let is_unproven = |each: &AssessedDifference| is_mask(each) || unreturned.cover(&each.path);
+    differences.iter().filter(|each| !has_other_cause || !is_unproven(each)).collect()
 }
 
 /// Keys that only the old side has give way to values that differ only in form.
