@@ -155,8 +155,12 @@ impl ReviewedResource {
         if self.documents.lifecycle().is_some() {
             return ReallyChanges::Yes;
         }
+
+        // An unread hunk may hold any change, so never clear a line diff that has one.
+        let mildest =
+            if self.documents.has_unread_hunks() { ReallyChanges::Unknown } else { ReallyChanges::No };
         let independent = self.differences().iter().filter(|difference| difference.consequence.is_none());
-        independent.map(AssessedDifference::really_changes).max().unwrap_or(ReallyChanges::No)
+        independent.map(AssessedDifference::really_changes).fold(mildest, ReallyChanges::max)
     }
 
     /// Adds values, messages and suggestions to this resource's assessed differences.

@@ -65,6 +65,11 @@ impl Documents {
         DocumentRefs { old: &self.old, new: &self.new }
     }
 
+    /// Whether they come from a line diff with changes that they lack.
+    pub fn has_unread_hunks(&self) -> bool {
+        self.excerpt.as_ref().is_some_and(|excerpt| excerpt.unread_hunks > 0)
+    }
+
     /// Detects a create or delete. A null document means that the resource does not exist.
     pub fn lifecycle(&self) -> Option<(Action, &Document)> {
         lifecycle(self.pair())

@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { gate, toText } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
 import { compareDiff, isDiff } from "#package/api/pasted.js";
+import { objectLayout } from "#package/view/pair/stream.js";
 
 const OBJECT = "shop, env, Secret (v1)";
 const SUPPRESSED = "+ Changes suppressed on sensitive content of type Secret";
@@ -36,12 +37,36 @@ describe.each([
       expect(gate(report, { failOn: [condition] }).result).not.toBe("passed");
   });
 
+  test("may be a real change", () => {
+    expect(diff(...lines).reallyChanges).toBe("unknown");
+    expect(diff(...lines, ...SCALED).objects?.map(({ report }) => report.reallyChanges)).toEqual([
+      "unknown",
+      "yes",
+    ]);
+  });
+
   test("leaves the next object readable", () => {
     const report = diff(...lines, ...SCALED);
 
     expect(report.objects?.map(({ name }) => name)).toEqual(["shop, env, Secret", "shop, cart, Deployment"]);
     expect(report.findings.map(({ path }) => path)).toEqual(["spec.replicas"]);
   });
+});
+
+test("an object without a readable line is shown last, unless it is destroyed", () => {
+  const report = diff(
+    EMPTY,
+    "shop, token, Secret (v1) has been added:",
+    SUPPRESSED,
+    "shop, notes, ConfigMap (v1) has been added:",
+    "+ kind: ConfigMap",
+    "shop, keys, Secret (v1) has been removed:",
+    SUPPRESSED,
+    ...SCALED,
+  );
+  const names = objectLayout(report, {}).objects.map(({ name }) => name.split(", ")[1]);
+
+  expect(names).toEqual(["notes", "keys", "cart", "env", "token"]);
 });
 
 test("a notice does not stand for other changes", () => {
