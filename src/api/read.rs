@@ -34,7 +34,9 @@ fn read_both(
     let read = if is_live { pulumi_value::read_both_live } else { pulumi_value::read_both };
     read(texts, limits).map(|read| {
         let read = read.or_else(|failure| parsing::recover(failure, limits));
-        read.map_err(hcl::explain_failure).map_err(helm::explain_failure)
+        read.map_err(parsing::template::explain_failure)
+            .map_err(hcl::explain_failure)
+            .map_err(helm::explain_failure)
     })
 }
 

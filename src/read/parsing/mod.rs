@@ -7,6 +7,7 @@ mod command_error;
 mod detect;
 pub mod literal;
 mod name;
+pub mod template;
 mod unquoted;
 
 pub use annotation::have_conflict;

@@ -1,0 +1,32 @@
+// An unrendered template is refused, and its error says so.
+
+import { expect, test } from "vitest";
+import { compare } from "whyreplace";
+
+const TEMPLATE_ERROR = {
+  message: expect.stringContaining("unrendered template"),
+  notes: [expect.stringContaining("helm template")],
+};
+
+const errorOf = (text: string) =>
+  compare(text, "{}").diagnostics.find(({ severity }) => severity === "error");
+
+test.each([
+  ["a leading directive", "{{- if .Values.enabled }}\nkind: Service\n{{- end }}\n"],
+  ["a nested directive", "labels:\n  {{- toYaml .Values.labels | nindent 2 }}\nkind: Service\n"],
+  ["a directive that looks like a key", "kind: Service\n{{ if .Values.port }}\nport: 80\n{{ end }}\n"],
+  ["a value", "kind: Service\r\nname: {{ .Values.name }}\r\n"],
+  ["quotes in a quoted value", 'kind: Service\nname: "{{ include "name" . }}"\n'],
+  ["a placeholder in JSON", '{\n  "note": "a \\" b", "port": {{PORT}}\n}\n'],
+])("%s", (_, text) => {
+  expect(errorOf(text)).toMatchObject(TEMPLATE_ERROR);
+});
+
+test.each([
+  ["a string", '{"legend": "{{pod}}" "unit": "{{unit}}"}'],
+  ["a single-quoted string", "kind: Panel\nlegend: '{{pod}}' extra\n"],
+  ["a comment", 'kind: Panel\nunit: "s" extra # was {{ .Values.unit }}\n'],
+  ["a stray brace", '{"panel": {{"unit": "s"}}'],
+])("braces in %s leave the syntax error as it is", (_, text) => {
+  expect(errorOf(text)).toMatchObject({ message: expect.not.stringContaining("template") });
+});
