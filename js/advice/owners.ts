@@ -106,7 +106,7 @@ export const OWNERS = {
   },
   ProbableDefault: (situation, context) => ({
     reading: `The plan adds ${namesIn(situation.properties)}.`,
-    text: `If you did not just add ${it(situation)}, the provider has a new default or does not read ${it(situation)} back: ${UPGRADE}.`,
+    text: `If you did not just add ${it(situation)}, the provider may have a new default or not read ${it(situation)} back: ${UPGRADE}.`,
     more: stopgap("Until then, or after an import", situation, context),
   }),
   ReadsEmpty: (situation, context) =>

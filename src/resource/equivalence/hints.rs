@@ -78,7 +78,7 @@ pub fn possible_noise(
     } else if ssh_key(a).is_some() && ssh_key(a) == ssh_key(b) {
         Some("The SSH key is the same. Equivalent only if nothing uses its comment.")
     } else if looks_normalized(values) == Some(true) {
-        Some("Equivalent only if the cloud API adds the removed fields and trims whitespace.")
+        Some("Equivalent only if the cloud API makes these changes itself.")
     } else {
         None
     }
