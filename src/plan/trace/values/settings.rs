@@ -12,6 +12,7 @@ use crate::schema::Action;
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
 use sha2::{Digest, Sha256};
+use std::cell::LazyCell;
 
 /// The maximum number of IDs searched for in a string, to bound the running time.
 const SEARCHED: usize = 1_000;
@@ -43,21 +44,25 @@ impl ReviewedPlan {
     }
 
     /// Whether a string contains the ID or ARN of another object that one of these actions destroys, and so must change.
+    /// The resource's own ID does not count: a bucket shares it with its access block, and does not refer to that.
     pub fn has_lost_id(&self, index: ChangeId, text: &str, actions: &[Action]) -> bool {
         let is_lost = |index: &ChangeId| matches!(self.happens(*index), Action::Replace | Action::Delete);
         let ids = self.values.lost_ids.get_or_init(|| {
-            let all = self.ids().filter(is_lost);
-            let all = all.flat_map(|index| {
-                let paths = ATTRIBUTES.identities.iter().map(|name| Path(vec![Step::Key(name.clone())]));
-                paths.filter_map(move |path| Some((index, self.old_text(index, &path)?)))
-            });
-            let all = all.map(|(index, id)| (index, id.trim_matches('"').to_owned()));
-            all.filter(|(_, id)| id.len() >= MIN_NAME_LENGTH).collect()
+            let lost = self.ids().filter(is_lost);
+            lost.flat_map(|index| self.old_ids(index).into_iter().map(move |id| (index, id))).collect()
         });
-        let is_other = |(other, id): &&(ChangeId, String)| {
-            *other != index && actions.contains(&self.happens(*other)) && has_segment(text, id)
-        };
-        ids.iter().take(SEARCHED * ATTRIBUTES.identities.len()).any(|id| is_other(&id))
+
+        let own = LazyCell::new(|| self.old_ids(index));
+        ids.iter().take(SEARCHED * ATTRIBUTES.identities.len()).any(|(other, id)| {
+            actions.contains(&self.happens(*other)) && has_segment(text, id) && !own.contains(id)
+        })
+    }
+
+    /// The prior IDs and ARNs of a resource, except those short enough to match by coincidence.
+    fn old_ids(&self, index: ChangeId) -> Vec<String> {
+        let paths = ATTRIBUTES.identities.iter().map(|name| Path(vec![Step::Key(name.clone())]));
+        let ids = paths.filter_map(|path| Some(self.old_text(index, &path)?.trim_matches('"').to_owned()));
+        ids.filter(|id| id.len() >= MIN_NAME_LENGTH).collect()
     }
 
     /// Parses the values of a resource without comparing them.
