@@ -39,7 +39,8 @@ type FixRanking = Pick<Fix, "primary" | "when"> & { notable?: boolean };
 /** In a review, an ordinary update or removal gets no advice on how to undo it. */
 export function defaultFixes({ roots: [root], dependents }: AdvisedGroup, options: FixOptions): Fix[] {
   const { isQuestion } = options;
-  const isRisky = happensTo(root).action === "replace" || dataRisk(root) > 0 || dependents.some(isLost);
+  const { action } = happensTo(root);
+  const isRisky = action === "replace" || dataRisk(root) > 0 || dependents.some(isLost);
   const isShown = ({ primary, when, notable }: FixRanking): boolean => {
     const isFromNewerRelease = !Object.hasOwn(WHEN_LABELS, when);
     const isRelevant = when !== "if-unintended" || notable || isQuestion || isRisky;
@@ -50,7 +51,9 @@ export function defaultFixes({ roots: [root], dependents }: AdvisedGroup, option
   // than choosing one, and most changes of a large plan show none.
   if (!isQuestion && !isRisky && isLive(root) && !primaryAdviceOf(root).some(isShown)) return [];
 
-  const fixes = isQuestion ? root.fixes : root.fixes.flatMap(forReview);
+  // If an update loses data, a question gets the complete undo too: a guess may be about another attribute.
+  const isLossyUpdate = action === "update" && dataRisk(root) > 0;
+  const fixes = isQuestion && !isLossyUpdate ? root.fixes : root.fixes.flatMap(forReview);
   return fixes.filter((fix) => isShown(fix) && !isVerboseOnly(fix, root, options));
 }
 
