@@ -13,13 +13,11 @@ function nameOf({ kind, block, name }: EditSource): string {
   return block === "" ? code(name) : `${code(name)} in ${code(block)}`;
 }
 
-export const isModuleInput = (source: EditSource | null): boolean => source?.kind === "argument";
-
-/** For the inputs of a module. If the module's expression changed instead, editing an input does harm. */
+/** For sources that reach a resource through a module. If the module changed instead, editing them does harm. */
 function ifChanged(sources: readonly EditSource[], remedy: string, hasLocalInput: boolean): Wording {
-  const inputs = sources.map(nameOf).join(" or ");
+  const places = sources.map(nameOf).join(" or ");
   const alternative = hasLocalInput && "Otherwise undo the edit in the module.";
-  return { text: sentences(`If you changed ${inputs}, ${remedy}.`, alternative) };
+  return { text: sentences(`If you changed ${places}, ${remedy}.`, alternative) };
 }
 
 function listRemedy(change: PlanCauseKind, list: string): string {
@@ -57,10 +55,10 @@ export const CAUSES = {
     ...(module !== null && { reading: `The \`depends_on\` is inside the external module ${code(module)}.` }),
     text: "Apply the pending changes first with `-target`, and plan again to see whether the values really change.",
   }),
-  ListChanged: ({ change, source, hasLocalInput }) => {
+  ListChanged: ({ change, source, mayBeUnchanged, hasLocalInput }) => {
     const more =
       change === "removal" && "Only elements at the end can be removed without changing the others.";
-    if (source !== null && isModuleInput(source))
+    if (source !== null && mayBeUnchanged)
       return { ...ifChanged([source], clause(listRemedy(change, "that list")), hasLocalInput), more };
 
     return { text: `${listRemedy(change, source === null ? "the list" : nameOf(source))}.`, more };
@@ -70,8 +68,8 @@ export const CAUSES = {
   }),
   ModuleRemoved: ({ module }) => ({ text: `Restore ${code(module)} in the configuration.` }),
   SourceChanged: (situation) =>
-    situation.sources.some(isModuleInput)
-      ? ifChanged(situation.sources, undoOfInput(situation), situation.hasLocalInput)
+    situation.mayBeUnchanged
+      ? ifChanged(situation.sources, undoClause(situation), situation.hasLocalInput)
       : { text: undoOfSource(situation) },
 } satisfies Partial<Templates>;
 
@@ -87,8 +85,8 @@ function undoOfSource(situation: SourceChanged): string {
   return `Undo the change to ${place}${result}.`;
 }
 
-/** The same, as a clause that follows the input's name. */
-function undoOfInput(situation: SourceChanged): string {
+/** The same, as a clause that follows the source's name. */
+function undoClause(situation: SourceChanged): string {
   if (situation.value !== null) return `set it back to ${code(valueIn(HCL, situation.value))}`;
 
   const { replacement, result } = substitutionOf(situation);

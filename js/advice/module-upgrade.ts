@@ -3,7 +3,6 @@
 
 import type { Advice, Edit, Situation } from "../generated/types.js";
 import { sentences } from "../text/phrases.js";
-import { isModuleInput } from "./causes.js";
 import type { Wording } from "./template.js";
 
 /** The advice that undoes what may be an edit of the configuration. */
@@ -29,7 +28,7 @@ const UNDOS: ReadonlySet<Situation["name"]> = new Set([
   "Unset",
 ]);
 
-/** The module whose input the advice names. It may be the resource's own, its caller or its supplier. */
+/** The module whose input the advice names or reaches. It may be the resource's own, its caller or its supplier. */
 type NamedModule = "local" | "downloaded" | "none";
 
 /** Ends an undo with the advice to pin, if a downloaded module may have made the change. */
@@ -53,8 +52,7 @@ function namedModule(situation: Situation): NamedModule {
     return "edit" in situation ? moduleOfInput(situation.edit) : "none";
 
   if (situation.hasLocalInput) return "local";
-  const sources = situation.name === "SourceChanged" ? situation.sources : [situation.source];
-  return sources.some(isModuleInput) ? "downloaded" : "none";
+  return situation.mayBeUnchanged ? "downloaded" : "none";
 }
 
 function moduleOfInput(edit: Edit | null): NamedModule {

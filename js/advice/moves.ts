@@ -22,11 +22,20 @@ const DOUBTS: Record<MoveDoubt, string> = {
   "source-declared": "",
 };
 
+/** The caveat of a move whose provider has several configurations. */
+export const OTHER_PROVIDER =
+  "Skip this if the new resource is in another account, region, cluster or server: the old object would be left behind.";
+
+const UNRELATED =
+  "Skip this if they are unrelated: the new resource would take over the old object and its data.";
+
 const sourceDeclaredText = (cli: string): string =>
   `Use ${code(`${cli} state mv`)}: a \`moved\` block is rejected while the old resource is declared.`;
 
 export const MOVES = {
-  Renamed: ({ moves, own: [move], component, hasOtherComponents, outcome }, { tool, target, grade }) => {
+  Renamed: (situation, { tool, target, grade }) => {
+    const { moves, own, component, hasOtherComponents, mayCrossProviders, outcome } = situation;
+    const [move] = own;
     const objects = moves.length === 1 && outcome.avoids <= 1 ? "object" : "objects";
     const isStated = grade === "certain" || outcome.doubt !== null || move === undefined;
     const conditions = [
@@ -44,10 +53,7 @@ export const MOVES = {
         hasOtherComponents && "The other renamed components need their own aliases.",
       ),
       more: outcome.isSourceDeclared && sourceDeclaredText(target.cli),
-      cost:
-        grade === "certain"
-          ? ""
-          : "Skip this if they are unrelated: the new resource would take over the old object and its data.",
+      cost: sentences(grade !== "certain" && UNRELATED, mayCrossProviders && OTHER_PROVIDER),
       snippets: declare?.(target, component ? [component] : moves),
     });
   },

@@ -1,5 +1,6 @@
 // Implements `--emit moves`: HCL on standard output, and everything else on standard error.
 
+import { OTHER_PROVIDER } from "../advice/moves.js";
 import type { Stack } from "../generated/types.js";
 import { happensTo } from "../model/actions.js";
 import type { Plan, Report } from "../model/report.js";
@@ -14,6 +15,7 @@ import {
   type MoveSelection,
   movesAsHcl,
   type OmissionReason,
+  type Rename,
   selectMoves,
 } from "../tools/terraform-moves.js";
 import { UserError } from "./exit.js";
@@ -117,8 +119,15 @@ function caveats({ declared }: MoveSelection, listed: Lister): string[] {
       "note: matched by values, not by a cloud identifier. Check that these are renames:",
       declared.filter(({ fix }) => fix.grade !== "certain").map(({ from, to }) => `${from} -> ${to}`),
     ),
+    ...section(
+      `note: the provider has several configurations. ${OTHER_PROVIDER}`,
+      declared.filter(mayCrossProviders).map(({ from, to }) => `${from} -> ${to}`),
+    ),
   ];
 }
+
+const mayCrossProviders = ({ fix: { situation } }: Rename): boolean =>
+  situation.name === "Renamed" && situation.mayCrossProviders;
 
 function summary({ moves, declared, omitted }: MoveSelection, { resources }: Plan): string {
   if (moves.length === 0)

@@ -35,7 +35,7 @@ macro_rules! situations {
 
 situations! {
     // rules/moves.rs and rules/pins.rs
-    Renamed { moves: Vec<AddressMove>, own: Vec<AddressMove>, to: String, is_external: bool, is_unconfirmed: bool, component: Option<AddressMove>, has_other_components: bool, needs: Vec<String>, outcome: MoveOutcome } => Move,
+    Renamed { moves: Vec<AddressMove>, own: Vec<AddressMove>, to: String, is_external: bool, is_unconfirmed: bool, may_cross_providers: bool, component: Option<AddressMove>, has_other_components: bool, needs: Vec<String>, outcome: MoveOutcome } => Move,
     Retyped { to: String, id: Vec<FixedProperty>, outcome: MoveOutcome } => Adopt,
     ShiftedWithKeys { attribute: String, moves: Vec<AddressMove>, outcome: MoveOutcome } => ForEach,
     Shifted { moves: Vec<AddressMove>, destroyed: Vec<String>, is_insertion: bool, outcome: MoveOutcome } => Renumber,
@@ -136,10 +136,10 @@ situations! {
     // rules/causes.rs
     DependsOn { blocks: Vec<String>, is_shown: bool, is_on_call: bool, can_target: bool } => ReadEarly,
     PendingChanges { module: Option<String> } => ReadEarly,
-    ListChanged { change: PlanCauseKind, source: Option<EditSource>, has_local_input: bool } => Keep,
+    ListChanged { change: PlanCauseKind, source: Option<EditSource>, may_be_unchanged: bool, has_local_input: bool } => Keep,
     KeyChanged { old: String, new: String } => Keep,
     ModuleRemoved { module: String } => Keep,
-    SourceChanged { sources: Vec<EditSource>, value: Option<String>, words: Vec<String>, has_words: bool, restored: Vec<String>, has_local_input: bool } => Keep,
+    SourceChanged { sources: Vec<EditSource>, value: Option<String>, words: Vec<String>, has_words: bool, restored: Vec<String>, may_be_unchanged: bool, has_local_input: bool } => Keep,
 
     // rules/intended.rs
     UnmarkedCause {} => FindCause,

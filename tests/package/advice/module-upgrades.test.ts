@@ -2,7 +2,14 @@
 
 import { describe, expect, test } from "vitest";
 import { review } from "whyreplace";
-import { type CallShape, literal, modulePlan, named, naming } from "../../support/modules.js";
+import {
+  type CallShape,
+  literal,
+  type ModuleShape,
+  modulePlan,
+  named,
+  naming,
+} from "../../support/modules.js";
 
 const PIN = "If you upgraded the module, pin its previous version.";
 const RENAMED = named("module.a.t.r", "north", "south");
@@ -32,6 +39,47 @@ describe.each<[string, CallShape]>([
 
   test("does not pin a local module", () => {
     expect(undosOf({ ...call, source: "./a" }).join()).not.toContain("upgraded");
+  });
+});
+
+describe("a changed variable", () => {
+  const direct = { "t.r": { name: "var.title" } };
+  const downloaded = naming("var.title");
+  const local = { ...downloaded, source: "./a" };
+  const wrapper = { source: "./a", inputs: { title: "var.title" }, calls: { b: downloaded } };
+  const supplier = { inputs: { title: "var.title" } };
+  const supplied = { "t.r": { name: "module.a.id" }, "t.s": { name: "module.a.id" } };
+
+  function causeOf(root: ModuleShape, addresses: string[]) {
+    const changes = addresses.map((address) => named(address, "north", "south"));
+    const { causes } = review(modulePlan(changes, root, { title: "south" }));
+
+    expect(causes).toHaveLength(1);
+    expect(causes[0]?.sources[0]?.name).toBe("var.title");
+    return { probable: causes[0]?.probable, undo: causes[0]?.fixes[0]?.text };
+  }
+
+  test.each<[string, ModuleShape, string[]]>([
+    ["a downloaded module", { calls: { a: downloaded } }, ["module.a.t.r"]],
+    ["two calls of one", { calls: { a: downloaded, b: downloaded } }, ["module.a.t.r", "module.b.t.r"]],
+    ["one inside a local module", { calls: { a: wrapper } }, ["module.a.module.b.t.r"]],
+    ["the output of one", { resources: supplied, calls: { a: supplier } }, ["t.r", "t.s"]],
+  ])("is only likely if it arrives through %s", (_, root, addresses) => {
+    expect(causeOf(root, addresses)).toEqual({
+      probable: true,
+      undo: expect.stringMatching(`^If you changed \`var.title\`, .*${PIN}$`),
+    });
+  });
+
+  test.each<[string, ModuleShape, string[]]>([
+    ["a local module", { calls: { a: local } }, ["module.a.t.r"]],
+    ["a local module too", { calls: { a: downloaded, b: local } }, ["module.a.t.r", "module.b.t.r"]],
+    ["the root module too", { resources: direct, calls: { a: downloaded } }, ["module.a.t.r", "t.r"]],
+  ])("is definite if it changes a resource of %s", (_, root, addresses) => {
+    expect(causeOf(root, addresses)).toEqual({
+      probable: false,
+      undo: expect.stringMatching(/^Set `var.title` back/),
+    });
   });
 });
 

@@ -224,3 +224,37 @@ test("an object that two addresses destroy is not moved", () => {
   expect(withSecondId("arn:aws:elb:::1")).toEqual(NOTHING);
   expect(withSecondId("arn:aws:elb:::2").candidates).toEqual(["aws_lb_listener.a"]);
 });
+
+describe("a move states that it may cross providers", () => {
+  const ROOT = { acme: { name: "acme", expressions: {} } };
+  const ALIAS = { "acme.west": { name: "acme", alias: "west" } };
+  const REQUIRED = { "module.a:acme": { name: "acme", module_address: "module.a" } };
+  const CONFIGURED = { "module.b:acme": { name: "acme", module_address: "module.b", expressions: {} } };
+  const OTHER = { other: { name: "other" }, "other.west": { name: "other", alias: "west" } };
+
+  function movesWith(provider_config: object) {
+    const values = '"name": "orders-archive", "size": 20';
+    const changes: Planned[] = [
+      { address: "acme_disk.old", actions: ["delete"], before: `{"id": "orders-archive", ${values}}` },
+      { address: "acme_disk.new", actions: ["create"], after: `{${values}}` },
+    ];
+    const configuration = JSON.stringify({ provider_config, root_module: {} });
+    const { resources } = review(planOf(changes, { configuration }));
+    return resources.flatMap(({ fixes }) => fixes).filter(({ kind }) => kind === "move");
+  }
+
+  test.each<[string, object, boolean]>([
+    ["an alias", { ...ROOT, ...ALIAS }, true],
+    ["a module's own configuration", { ...ROOT, ...CONFIGURED }, true],
+    ["an alias, and a module that uses the implied default", { ...ALIAS, ...REQUIRED }, true],
+    ["only an alias", ALIAS, false],
+    ["a module that inherits the default", { ...ROOT, ...REQUIRED }, false],
+    ["an alias of another provider", { ...ROOT, ...OTHER }, false],
+  ])("with %s", (_, providers, isStated) => {
+    const [move] = movesWith(providers);
+    const [plain] = movesWith(ROOT);
+
+    expect(move).toMatchObject({ when: "recommended", grade: plain?.grade });
+    expect(move?.cost.includes("another account")).toBe(isStated);
+  });
+});

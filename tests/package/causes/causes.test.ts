@@ -31,7 +31,8 @@ const SHARED = { calls: { a: naming("local.stem"), b: naming("local.stem") } };
 
 describe("a traced value", () => {
   test("is named if several arguments that use it change", () => {
-    expect(causesOf(modulePlan(RENAMED, SHARED))).toMatchObject([
+    const local = { ...naming("local.stem"), source: "./app" };
+    expect(causesOf(modulePlan(RENAMED, { calls: { a: local, b: local } }))).toMatchObject([
       {
         kind: "value",
         sources: ["local.stem"],

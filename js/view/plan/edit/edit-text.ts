@@ -59,21 +59,19 @@ function listName(cause: PlanCause, article = "The"): RichText {
   return source ? sourceName(source, article) : [article === "The" ? "A list" : "a list"];
 }
 
-/** Hedges a statement on a module's input, because the module may have changed the list instead. */
-const likely = (cause: PlanCause): string =>
-  cause.probable && outermost(cause).some(isArgument) ? "likely " : "";
+const likely = ({ probable }: PlanCause): string => (probable ? "likely " : "");
 
 const element = ({ path }: PlanCause, value: string | null): RichText =>
   path === null || value === null ? [] : rich` with ${code(`${path} = ${value}`)}`;
 
 function valueHeading(cause: PlanCause): RichText {
-  const { old, new: now, path, probable } = cause;
+  const { old, new: now, path } = cause;
   const [source, ...others] = outermost(cause);
   const became = old !== null && now !== null && rich`${code(old)} became ${code(now)}`;
   if (source === undefined) return became || ["The same text changed in several values"];
   if (others.length > 0) {
     const names = enumerate([source, ...others], (each) => sourceName(each));
-    return rich`${became || "A value changed"}, ${probable ? "likely " : ""}from ${names}`;
+    return rich`${became || "A value changed"}, ${likely(cause)}from ${names}`;
   }
 
   const argument = isArgument(source) ? undefined : cause.sources.find(isArgument);
@@ -82,7 +80,7 @@ function valueHeading(cause: PlanCause): RichText {
   // Quote the old and new text only if it is part of a value. The diff already shows whole values.
   const detail = became && path === null ? rich`: ${became}` : "";
   const through = argument ? rich`, through ${sourceName(argument)}` : "";
-  return rich`${subject} ${probable ? "likely " : ""}changed${through}${detail}`;
+  return rich`${subject} ${likely(cause)}changed${through}${detail}`;
 }
 
 function keyHeading({ old, new: now, sources }: PlanCause): RichText {

@@ -82,8 +82,22 @@ fn changed_list(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
     }
 
     let source = cause.sources.first().cloned();
+    let may_be_unchanged = may_be_unchanged(subject, cause, source.as_slice());
     let has_local_input = may_be_edited_in_module(subject, cause, source.as_slice());
-    Some(subject.advice(Situation::ListChanged { change: cause.kind, source, has_local_input }))
+    Some(subject.advice(Situation::ListChanged {
+        change: cause.kind,
+        source,
+        may_be_unchanged,
+        has_local_input,
+    }))
+}
+
+/// Whether no resource of a cause shows that a source changed, rather than a module. Its undo is then conditional.
+fn may_be_unchanged(subject: &Subject, cause: &PlanCause, sources: &[EditSource]) -> bool {
+    sources.iter().any(|source| {
+        let mut configurations = forced(cause).filter_map(|id| subject.plan.changes()[id].written.as_ref());
+        configurations.all(|written| written.may_be_unchanged(source))
+    })
 }
 
 /// Whether a source is the input of a local module. The edit may then be inside that module instead.
@@ -136,14 +150,20 @@ fn changed_source(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
             .iter()
             .all(|source| examined(subject, cause).any(|each| is_written_in(each.change, source, new)))
     });
+    let may_be_unchanged = may_be_unchanged(subject, cause, &sources);
     let has_local_input = may_be_edited_in_module(subject, cause, &sources);
     let is_spurious =
         forced(cause).flat_map(|id| subject.plan.causal_attributes(id)).all(CausalAttribute::is_spurious);
-    Some(
-        subject
-            .advice(Situation::SourceChanged { sources, value, words, has_words, restored, has_local_input })
-            .recommended_if(is_spurious),
-    )
+    let situation = Situation::SourceChanged {
+        sources,
+        value,
+        words,
+        has_words,
+        restored,
+        may_be_unchanged,
+        has_local_input,
+    };
+    Some(subject.advice(situation).recommended_if(is_spurious))
 }
 
 /// Whether the attribute that a cause names holds a digest of the value that the user wrote.

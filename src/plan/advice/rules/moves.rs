@@ -74,6 +74,7 @@ pub fn renamed(subject: &Subject) -> Option<Advice> {
         to,
         is_external,
         is_unconfirmed: false,
+        may_cross_providers: moved.set.may_cross_providers,
         component: None,
         has_other_components: false,
         needs,

@@ -15,6 +15,8 @@ const MAX_SUPPLIERS: usize = 10;
 
 /// The origins of an attribute that fit its old and new value.
 pub struct Candidates<'c> {
+    /// The configuration of the attribute's resource.
+    pub written: &'c WrittenResource,
     pub origins: Vec<&'c TracedOrigin>,
     /// Whether their constants have the new value.
     pub is_confirmed: bool,
@@ -62,6 +64,7 @@ impl<'c> Candidates<'c> {
         untraced.retain(|origin| may_have_changed(origin));
         let is_inferred = !untraced.is_empty();
         Some(Candidates {
+            written,
             origins: if is_inferred { untraced } else { origins },
             is_confirmed,
             is_inferred,

@@ -120,11 +120,9 @@ impl ChangedValues {
         let lone = changed.first().filter(|origin| is_lone(origin));
         let has_weak_evidence =
             !candidates.is_confirmed && (candidates.has_untraced_inputs || lone.is_some());
-        // If a source is a module's input, it is only probable: an edit or an upgrade of the module may use
-        // an unchanged input differently.
-        let has_input = sources.iter().any(|source| source.kind == EditSourceKind::Argument);
+        let may_be_unchanged = sources.iter().any(|source| candidates.written.may_be_unchanged(source));
         Traced {
-            is_probable: sources.len() > 1 || has_input || candidates.is_inferred || has_weak_evidence,
+            is_probable: sources.len() > 1 || may_be_unchanged || candidates.is_inferred || has_weak_evidence,
             is_per_instance: candidates.origins.iter().any(|origin| {
                 origin.is_per_instance
                     && origin.constant.as_ref().is_none_or(|json| json.starts_with(['{', '[']))

@@ -45,6 +45,8 @@ pub struct MoveSet {
     pub doubt: Option<MoveDoubt>,
     /// Whether the old resource is still declared, so that only a command can move its object.
     pub is_source_declared: bool,
+    /// Whether a new address may use another configuration of its provider, which would not find the object.
+    pub may_cross_providers: bool,
     /// The changes whose objects move, sorted by address.
     pub members: Vec<ChangeId>,
     /// In the order to apply them.

@@ -371,6 +371,8 @@ impl Decider<'_> {
         let first = self.matching.destination[members[0]]?;
         let kind = self.kind(members[0], first.change);
         let is_source_declared = self.is_source_declared(members[0], first.change);
+        let may_cross_providers =
+            members.iter().any(|object| changes[*object].terraform.has_several_provider_configurations);
 
         let mut moves = Vec::new();
         let mut written = Index::default();
@@ -413,6 +415,7 @@ impl Decider<'_> {
             kind,
             doubt: first.doubt,
             is_source_declared,
+            may_cross_providers,
             members,
             moves,
             avoids: 0,

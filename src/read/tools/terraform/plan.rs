@@ -378,6 +378,8 @@ impl Configuration {
     /// Adds the resource's configuration to a change.
     fn applied_to(&self, mut entry: ResourceChange) -> ResourceChange {
         entry.terraform.declared_parts = self.declared_parts(&entry.name);
+        entry.terraform.has_several_provider_configurations =
+            self.providers.has_several_configurations(&entry.r#type);
 
         // A resource that is no longer configured still gets its provider's settings, which
         // govern its deletion.

@@ -5,7 +5,7 @@ use crate::model::{Settings, WrittenResource};
 use json_diff::json::NodeKind;
 use json_diff::sort::Gather;
 use resource_diff::syntax::cursor::Cursor;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// The block nesting limit, which no provider reaches.
@@ -17,6 +17,8 @@ pub struct Providers {
     by_key: BTreeMap<String, Rc<Settings>>,
     /// By provider name, the settings for a resource that may use any of the provider's configurations.
     merged: BTreeMap<String, Rc<Settings>>,
+    /// The names of the providers that have several configurations.
+    repeated: BTreeSet<String>,
 }
 
 impl Providers {
@@ -24,11 +26,19 @@ impl Providers {
     pub fn new(configuration: Cursor, variables: Option<Cursor>) -> Providers {
         let mut by_key = BTreeMap::new();
         let mut by_name: BTreeMap<String, Vec<Rc<Settings>>> = BTreeMap::new();
+        let mut first_keys = BTreeMap::new();
+        let mut repeated = BTreeSet::new();
         for (key, provider) in configuration.members_of("provider_config") {
             let settings = Rc::new(settings(provider, variables));
             let source = provider.text_of("full_name").or_else(|| provider.text_of("name"));
             let name = source.as_ref().unwrap_or(&key).rsplit('/').next().unwrap_or_default();
             by_name.entry(name.to_owned()).or_default().push(Rc::clone(&settings));
+
+            let configuration_key = if is_default(provider) { name } else { key.as_str() };
+            let first_key = first_keys.entry(name.to_owned()).or_insert_with(|| configuration_key.to_owned());
+            if first_key != configuration_key {
+                repeated.insert(name.to_owned());
+            }
             by_key.insert(key, settings);
         }
 
@@ -36,7 +46,7 @@ impl Providers {
             let merged = merge(by_key.get(&name).map(Rc::as_ref), &all);
             (name, Rc::new(merged))
         });
-        Providers { merged: merged.gather(), by_key }
+        Providers { merged: merged.gather(), by_key, repeated }
     }
 
     /// Returns the provider settings of a configured resource.
@@ -47,8 +57,25 @@ impl Providers {
 
     /// Returns the provider settings of a removed resource, whose provider alias the plan does not record.
     pub fn of_type(&self, r#type: &str) -> Rc<Settings> {
-        self.merged.get(r#type.split('_').next().unwrap_or_default()).cloned().unwrap_or_default()
+        self.merged.get(provider_name(r#type)).cloned().unwrap_or_default()
     }
+
+    /// Whether the provider of a resource type has several configurations.
+    pub fn has_several_configurations(&self, r#type: &str) -> bool {
+        self.repeated.contains(provider_name(r#type))
+    }
+}
+
+/// `aws_s3_bucket` → `aws`
+fn provider_name(r#type: &str) -> &str {
+    r#type.split('_').next().unwrap_or_default()
+}
+
+/// Whether an entry of `provider_config` is the root module's default configuration. A module that only
+/// requires or uses the provider has an entry too, but inherits that configuration.
+fn is_default(provider: Cursor) -> bool {
+    let is_configured_in_module = provider.has("module_address") && provider.has("expressions");
+    !provider.has("alias") && !is_configured_in_module
 }
 
 /// Takes top-level settings from the default configuration. A setting inside a block is known only if all
