@@ -7,9 +7,16 @@ import { openPaths } from "../model/open-keys.js";
 import type { RuleSet } from "../model/options.js";
 import type { Comparison } from "../model/report.js";
 import { firstSegments, withWildcards } from "../text/path-syntax.js";
-import { implementedRules, isInWholeValue, type PathRules, rulesAfterOutputs } from "./implemented.js";
+import {
+  childrenOf,
+  implementedRules,
+  isInWholeValue,
+  type PathRules,
+  rulesAfterOutputs,
+} from "./implemented.js";
 import { materialOf } from "./material.js";
-import { planFor } from "./plan.js";
+import { planFor, type RuleNode } from "./plan.js";
+import { isOneOf } from "./terms.js";
 import { TYPESCRIPT } from "./typescript/index.js";
 
 /** The properties that `diff()` finds changed, and those of them that force replacement. */
@@ -39,7 +46,7 @@ export interface Forecast {
   hasWriteOnly: boolean;
   /** Whether Old has values that are no inputs. */
   hasOutputs: boolean;
-  /** Whether a rule forces replacement, and nothing makes Pulumi delete the old resource first. */
+  /** Whether some key can force a replacement for which nothing makes Pulumi delete the old resource first. */
   createsFirst: boolean;
   /** Whether both results assume that the caller renames the keys of Old. */
   hasConvertedKeys: boolean;
@@ -83,7 +90,6 @@ export function forecastOf(rules: RuleSet | string | Uint8Array, comparison: Com
   const recurring = remaining.filter((each) => isOldResponse || each.forcesReplace || mayBeEquivalent(each));
 
   const { wrapper, keys } = topLevelKeysOf(comparison);
-  const hasKeyword = (keyword: string) => material.rules.some(({ words }) => words.includes(keyword));
   return {
     existing: predictedDiff(existing.changes, wrapper),
     unanswered: predictedDiff(
@@ -95,12 +101,21 @@ export function forecastOf(rules: RuleSet | string | Uint8Array, comparison: Com
     masked: propertiesOf(existing.masked, wrapper),
     hasUnreturned: unruled.some(({ kind }) => kind !== "delete"),
     sharesKeys: keys.some(({ isInOld, isInNew }) => isInOld && isInNew),
-    hasWriteOnly: hasKeyword("write-only"),
+    hasWriteOnly: material.rules.some(({ words }) => words.includes("write-only")),
     hasOutputs,
-    createsFirst: hasKeyword("immutable") && !hasKeyword("unique") && !material.options.deleteBeforeReplace,
+    createsFirst: replacesWithoutUnique(root) && !material.options.deleteBeforeReplace,
     hasConvertedKeys: material.hasConvertedKeys,
     inferredType: comparison.conclusion.inferred?.type ?? undefined,
   };
+}
+
+/** Whether a path at or below `node` can force replacement, and lacks `unique`. Both are inherited. */
+function replacesWithoutUnique(node: RuleNode, parent?: Pick<RuleNode, "cost" | "flags">): boolean {
+  const cost = node.cost ?? parent?.cost ?? "mutable";
+  const flags = node.flags ?? parent?.flags ?? [];
+  if (cost !== "mutable" && !flags.some(isOneOf("unique"))) return true;
+
+  return childrenOf(node).some(([, child]) => replacesWithoutUnique(child, { cost, flags }));
 }
 
 /** Takes ownership of the comparison. */

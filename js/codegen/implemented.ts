@@ -41,7 +41,7 @@ function keywordsOf({ cost, scope, equality }: RuleNode): string[] {
   return [...(cost === null ? [] : [cost]), ...scopeKeywords, ...equality.flatMap(written)];
 }
 
-function childrenOf({
+export function childrenOf({
   keys,
   at,
   named,

@@ -130,3 +130,21 @@ test.each<[string, Pasted, string[]]>([
   expect(afterOutputs.changed).not.toEqual([]);
   expect(recurring.changed).toEqual(warned);
 });
+
+const UNIQUE = ["immutable", "unique"];
+
+test.each<[string, Pick<Pasted, "rules" | "options">, boolean]>([
+  ["no key forces replacement", { rules: { size: "mutable" } }, false],
+  ["an immutable key", { rules: { name: "immutable" } }, true],
+  ["an immutable key with a reason", { rules: { name: 'immutable("part of the ID")' } }, true],
+  ["only a unique key", { rules: { name: UNIQUE } }, false],
+  ["an immutable key beside a unique one", { rules: { name: UNIQUE, zone: "immutable" } }, true],
+  ["an increase-only key beside a unique one", { rules: { name: UNIQUE, size: "increase-only" } }, true],
+  ["a wildcard beside a unique key", { rules: { name: UNIQUE, "*": "immutable" } }, true],
+  ["a key that inherits unique", { rules: { net: "unique", "net.cidr": "immutable" } }, false],
+  ["an object with one unique member", { rules: { net: "immutable", "net.cidr": "unique" } }, true],
+  ["the option", { rules: { name: "immutable" }, options: { deleteBeforeReplace: true } }, false],
+])("whether a replacement can create first: %s", (_, settings, createsFirst) => {
+  const props = { name: "a", zone: "b", size: 1, net: { cidr: "c" } };
+  expect(caseOf({ old: props, now: props, ...settings }).forecast.createsFirst).toBe(createsFirst);
+});
