@@ -28,16 +28,20 @@ async function checkOutputs(olds, { __provider, ...inputs }, updateOutputs) {
 export const provider = {
   ...common,
   async diff(_id, olds, news) {
-    // Topic names must be unique, so a replacement that keeps the name deletes first.
-    return { ...(await diffTopic(olds, news)), deleteBeforeReplace: olds.name === news.name };
+    const result = await diffTopic(olds, news);
+
+    // Topic names must be unique, so a replacement that keeps the name deletes the topic and its data first.
+    const keepsName = news.name !== undefined && !result.changedKeys.includes("name");
+    return { ...result, deleteBeforeReplace: keepsName };
   },
   async update(id, olds, news) {
     // Compare with the live topic so that a repeated update is idempotent.
-    const { changes, changedKeys } = await diffTopic(await callApi("GET", `/${id}`), news);
+    const live = await callApi("GET", `/${id}`);
+    const { changes, changedKeys } = await diffTopic({ ...olds, ...live }, news);
     const body = Object.fromEntries(changedKeys.map((key) => [key, news[key]]));
     if (changes) await callApi("PATCH", `/${id}`, body);
 
-    const outs = await callApi("GET", `/${id}`);
+    const outs = { ...news, ...(await callApi("GET", `/${id}`)) };
     await checkOutputs(olds, news, outs);
     return { outs };
   },

@@ -11,8 +11,9 @@ export const provider = {
     const replaces = changed.filter((key) => IMMUTABLE.includes(key));
     return { changes: changed.length > 0, replaces, deleteBeforeReplace: true };
   },
-  async update(id, _olds, { partitions, retention_ms }) {
+  async update(id, _olds, news) {
+    const { partitions, retention_ms } = news;
     await callApi("PATCH", `/${id}`, { partitions, retention_ms });
-    return { outs: await callApi("GET", `/${id}`) };
+    return { outs: { ...news, ...(await callApi("GET", `/${id}`)) } };
   },
 };

@@ -9,7 +9,10 @@ export async function startService(port = 0) {
     const [, , name] = request.url.split("/");
     const text = (await request.toArray()).join("");
     if (request.method !== "GET") console.log(`  ${request.method} ${text}`.trimEnd());
-    const [status, body] = METHODS[request.method](topics, name, text && JSON.parse(text));
+    const isMissing = request.method !== "POST" && !topics.has(name);
+    const [status, body] = isMissing
+      ? [404, { message: `topic "${name}" does not exist` }]
+      : METHODS[request.method](topics, name, text && JSON.parse(text));
     response.writeHead(status).end(JSON.stringify(body));
   });
   await new Promise((resolve) => server.listen(port, "127.0.0.1", resolve));

@@ -61,12 +61,17 @@ export class TopicService {
   }
 }
 
+/** @type {<Result>(use: (service: TopicService) => Promise<Result>) => Promise<Result>} */
+export const withTopicService = (use) => withService(new TopicService(), use);
+
 /**
- * Serves an empty service on a free port while `use` runs.
- * @type {<Result>(use: (service: TopicService) => Promise<Result>) => Promise<Result>}
+ * Serves a mock API on a free port while `use` runs.
+ * @template {Pick<TopicService, "url" | "answer">} Service
+ * @template Result
+ * @param {Service} service
+ * @param {(service: Service) => Promise<Result>} use
  */
-export async function withTopicService(use) {
-  const service = new TopicService();
+export async function withService(service, use) {
   const server = createServer(async (request, response) => {
     const { status, body } = service.answer(request.method ?? "", request.url ?? "", await text(request));
     response.writeHead(status).end(body);

@@ -1,0 +1,38 @@
+// @ts-check
+// A mock API that identifies a topic by its name. It rewrites or generates that name, never returns `template`,
+// and overwrites a topic of the same name:
+//
+//   POST /topics {"name": "Orders.test", "zone": "a", "template": "small"}
+//   {"name": "orders.test.", "zone": "a"}
+
+/** @typedef {{ name: string, label: string } & Record<string, unknown>} Topic */
+
+/** @type {(topic: Topic) => { status: number, body: string }} */
+const responseFor = ({ template: _template, ...topic }) => ({ status: 200, body: JSON.stringify(topic) });
+
+export class NamedTopicService {
+  url = "";
+  /** @type {Map<string, Topic>} By name. */
+  topics = new Map();
+  /** @type {{ method: string, label: string }[]} The requests other than GET, in order. */
+  writes = [];
+
+  /** @type {(method: string, path: string, body: string) => { status: number, body: string }} */
+  answer(method, path, body) {
+    const [, , name = ""] = path.split("/");
+    const topic = method === "POST" ? this.#create(JSON.parse(body)) : this.topics.get(name);
+    if (topic === undefined) return { status: 404, body: JSON.stringify({ message: `${name} is missing` }) };
+
+    if (method !== "GET") this.writes.push({ method, label: topic.label });
+    if (method === "PATCH") Object.assign(topic, JSON.parse(body));
+    if (method === "DELETE") this.topics.delete(name);
+    return responseFor(topic);
+  }
+
+  /** @type {(inputs: { name?: string, label: string }) => Topic} */
+  #create({ name = `topic-${this.writes.length}`, ...inputs }) {
+    const topic = { ...inputs, name: `${name.toLowerCase()}.` };
+    this.topics.set(topic.name, topic);
+    return topic;
+  }
+}
