@@ -1,8 +1,8 @@
 // The manual's complete provider compiles against generated code, and works with a service that rewrites and omits inputs.
 
-import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { toTypeScript } from "whyreplace";
+import { sample } from "../../../scripts/real-tools/pulumi/samples.mjs";
 import { type Diff, loadTypeScript } from "../../support/normalizers.js";
 import type { Props } from "../../support/provider-calls.js";
 
@@ -14,8 +14,8 @@ interface Provider {
   delete(id: string): Promise<void>;
 }
 
-const MANUAL = readFileSync(new URL("../../../docs/providers.md", import.meta.url), "utf8");
-const [, EXAMPLE = ""] = /```typescript\n([\s\S]*?)```/.exec(MANUAL) ?? [];
+const GUIDE = "docs/providers.md";
+const GENERATED = toTypeScript({ "*": { name: "immutable", size: "integer" } });
 
 /** Stands in for `fetch`. It holds one topic, returns its size as a string, and never its password. */
 function topicService() {
@@ -30,11 +30,14 @@ function topicService() {
   };
 }
 
+test("the manual's listing is an excerpt of generated code", () => {
+  expect(GENERATED).toContain(sample(GUIDE, "const IMMUTABLE"));
+});
+
 test("the manual's provider creates, updates, refreshes and deletes", async () => {
-  const generated = toTypeScript({ "*": { name: "immutable", size: "integer" } });
   const modules = await loadTypeScript<{ provider: Provider }>([
-    generated,
-    EXAMPLE.replace("./normalize", "./n0.js"),
+    GENERATED,
+    sample(GUIDE, "export const provider").replace("./normalize", "./n0.js"),
   ]);
   const { provider } = modules[1] as { provider: Provider };
   vi.stubGlobal("fetch", topicService());
