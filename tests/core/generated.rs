@@ -132,7 +132,7 @@ const EXAMPLE: &str = r#"```jsonc
 // rules
 {
   "topic": {
-    "name": ["immutable", "unique"],
+    "name": "immutable",
     "partitions": ["integer", "increase-only"],
     "timeout": "duration",
     "env": "keyed(name)",
