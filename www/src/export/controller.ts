@@ -42,7 +42,8 @@ export interface Dialog {
   status?: string | undefined;
 }
 
-export const isCode = (kind: ExportKind): boolean => kind === "typescript" || kind === "python";
+export const isCode = (kind: ExportKind): kind is "typescript" | "python" =>
+  kind === "typescript" || kind === "python";
 
 /** The short function, if there is one and the dialog shows it. */
 export const shownFunction = ({ preview, wantsModule }: Dialog): ExportedFunction | undefined =>
