@@ -5,7 +5,7 @@ import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
 import { sharedInspector } from "../support/browser/inspector.js";
 import { violations } from "../support/browser/page.js";
-import { planOf, updated } from "../support/plans.js";
+import { planOf, REPLACE, updated } from "../support/plans.js";
 import { deferredPolicies, grantingTemplate, RISKY_CHANGES } from "../support/risky-plans.js";
 
 const { shown, page, inspector } = await sharedInspector();
@@ -87,4 +87,31 @@ test("data sources that a comment omits are one line that opens", async () => {
 
   await page.getByRole("button", { name: "Show 1 more data source" }).click();
   await expect.poll(inspector.focusedAddresses).toEqual(["aws_iam_policy_document.same"]);
+});
+
+test("a line that forces replacement has a bar and the band, and only security lines keep theirs", async () => {
+  const database = {
+    address: "aws_db_instance.main",
+    actions: REPLACE,
+    before: JSON.stringify({ engine: "mysql", script: "a\nb\nc", tags: {}, notes: "d\ne\nf" }),
+    after: JSON.stringify({
+      engine: "postgres",
+      script: "a\nx\nc",
+      tags: { team: "core" },
+      notes: "d\ny\nf",
+      publicly_accessible: true,
+    }),
+    change: { replace_paths: '[["engine"], ["script"]]' },
+  };
+  await inspector.show(planOf([database]));
+
+  const line = (path: string) => page.locator(".changes .line", { hasText: path });
+  const barOf = (path: string) => line(path).evaluate((each) => getComputedStyle(each).borderLeftWidth);
+  const added = (path: string) => line(path).locator(".diff-line.insert");
+
+  expect(await Promise.all(["engine", "script", "team"].map(barOf))).toEqual(["3px", "3px", "0px"]);
+  expect(await shadeOf(line("engine"))).not.toBe("none");
+  expect(await Promise.all([line("team"), added("notes")].map(shadeOf))).toEqual(["none", "none"]);
+  expect(await Promise.all([line("publicly"), added("script")].map(shadeOf))).toEqual(["amber", "amber"]);
+  expect(await violations(shown)).toEqual([]);
 });

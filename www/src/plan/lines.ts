@@ -48,7 +48,7 @@ function changedLine(line: AttributeView, next: AttributeView | undefined, actio
   ].filter(Boolean);
 
   return html`<div class="line" part="row" data-symbol=${symbol} data-change=${change ?? nothing}
-      ?data-valueless=${isValueless} ?data-forces=${forcesReplacement}>
+      ?data-valueless=${isValueless} ?data-forces=${forcesReplacement} ?data-security=${line.security !== undefined}>
     <code class="line-path" dir="auto">${symbol} ${breakableAtDots(path || "(entire value)")}</code>
     ${line.lines ? html`${marks}<div class="block">${valueText(line)}</div>` : compact([valueText(line), ...marks])}
     ${note.length > 0 ? html`<small class="context">${richText(note)}</small>` : null}
