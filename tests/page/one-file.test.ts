@@ -45,7 +45,7 @@ test("the single-file page compares a pair and a plan from disk, without request
   await expect.poll(() => title.innerText()).toContain("4 to replace");
   expect(await page.getByRole("button", { name: "Share", exact: true }).count()).toBe(0);
   await page.locator("#how").click();
-  expect(await page.locator("#check a").count()).toBe(0);
+  expect(await page.locator("#check a, footer a").count()).toBe(0);
   expect(asked.filter((url) => url !== address && !/^(?:blob|data):/.test(url))).toEqual([]);
 });
 

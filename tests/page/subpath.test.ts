@@ -51,6 +51,15 @@ test("the quick start opens the inspector", async () => {
   expect(page.url()).toBe(`${base}index.html`);
 });
 
+test("the footer links to the guides, in a new tab", async () => {
+  const { page } = await site.tab();
+  await page.goto(base);
+  const links = page.locator("footer a[target=_blank]");
+  expect(await links.evaluateAll((all: HTMLAnchorElement[]) => all.map(({ href }) => href))).toEqual(
+    ["command-line", "pipeline", "javascript", "element"].map((guide) => `${base}docs/${guide}.html`),
+  );
+});
+
 test("every relative link and resource is a file of the site", () => {
   const manual = readdirSync(join(pageFolder, "docs")).filter((name) => name.endsWith(".html"));
   const targets = ["index.html", ...manual.map((name) => `docs/${name}`)].flatMap((file) =>

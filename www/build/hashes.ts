@@ -6,6 +6,13 @@ import type { Plugin } from "vite";
 /** Placeholders in index.html. */
 const PLACES = { documentation: "<!-- documentation -->", files: "<!-- files -->" };
 
+/** A phrase in index.html that names a page of the manual. A single-file page has no manual, so there it stays text. */
+const GUIDE = /<span data-guide="([\w-]+)">([^<]+)<\/span>/g;
+
+/** Opens in a new tab, so that the pasted input is not lost. */
+const manualLink = (page: string, text: string): string =>
+  `<a href="./docs/${page}.html" target="_blank">${text}</a>`;
+
 export function withHashes(): Plugin {
   return {
     name: "with-hashes",
@@ -24,8 +31,8 @@ export function withHashes(): Plugin {
         for (const place of Object.values(PLACES))
           if (!html.includes(place)) this.error(`missing placeholder: ${place}`);
         page.source = html
-          // Opens in a new tab, so that the pasted input is not lost.
-          .replace(PLACES.documentation, '<a href="./docs/index.html" target="_blank">Docs</a>')
+          .replace(PLACES.documentation, manualLink("index", "Docs"))
+          .replace(GUIDE, (_, guide, text) => manualLink(guide, text))
           .replace(PLACES.files, items(lines.sort()));
       },
     },
