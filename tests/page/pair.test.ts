@@ -231,6 +231,13 @@ describe("the layout", () => {
     await context.close();
   });
 
+  test("the Plan tab's field has a row for each line of its placeholder", async () => {
+    await button("Plan").click();
+    const field = shown.page.locator("#plan-field");
+    const lines = (await field.getAttribute("placeholder"))?.split("\n");
+    expect(Number(await field.getAttribute("rows"))).toBe(lines?.length);
+  });
+
   test("the Plan tab offers plan examples, and each tab keeps its input", async () => {
     await shown.compare(OLD, NEW);
     await button("Plan").click();
