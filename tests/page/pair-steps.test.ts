@@ -172,3 +172,15 @@ test("a value in one-line JSON is marked as strongly as an indented one", async 
 
   expect(await styleOfMark(0, "span.marked")).toEqual(await styleOfMark(2, ".marked-value"));
 });
+
+test("marking another key as immutable keeps the fix of a mismatch, and the revert leads", async () => {
+  await compare(...QUEUE);
+  await shown.after(() => shown.classify("days", "immutable"));
+
+  expect(await page.locator(".remedy p > b").allInnerTexts()).toEqual([
+    "If unintended:",
+    "Fix:",
+    "Workaround:",
+  ]);
+  expect(await page.locator("button.primary:visible").allInnerTexts()).toEqual(["Try all edits"]);
+});

@@ -8,7 +8,7 @@ import { isSettledByTrial } from "../../model/effects.js";
 import { isTypeMismatch } from "../../model/labels.js";
 import { enumerate, joinRich, MAX_NAMED, rich } from "../rich-text.js";
 import type { RichText } from "../types.js";
-import { keyNames, keyText } from "./fix.js";
+import { keyNames, keyText } from "./key-names.js";
 import type { PairRow } from "./rows.js";
 
 /** Empty if no key is assumed to be mutable. */

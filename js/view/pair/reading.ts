@@ -6,7 +6,8 @@ import type { PlainComparison } from "../../model/report.js";
 import { firstSegments } from "../../text/path-syntax.js";
 import { code, enumerate, fromMarkup, joinRich, rich } from "../rich-text.js";
 import type { PairFixSection, RichText } from "../types.js";
-import { MAX_VALUE_LENGTH, plainSection } from "./fix.js";
+import { MAX_VALUE_LENGTH } from "./edit-wording.js";
+import { plainSection } from "./fix.js";
 
 const IF_IT_RETURNS = "If this returns after each apply";
 const GENERATORS = "Look for `rand`, `uuidv4`, `now` or `.Release.Revision`.";
