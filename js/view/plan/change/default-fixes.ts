@@ -51,10 +51,17 @@ export function defaultFixes({ roots: [root], dependents }: AdvisedGroup, option
   // than choosing one, and most changes of a large plan show none.
   if (!isQuestion && !isRisky && isLive(root) && !primaryAdviceOf(root).some(isShown)) return [];
 
-  // If an update loses data, a question gets the complete undo too: a guess may be about another attribute.
+  const printed = (fixes: Fix[]) => fixes.filter((fix) => isShown(fix) && !isVerboseOnly(fix, root, options));
   const isLossyUpdate = action === "update" && dataRisk(root) > 0;
-  const fixes = isQuestion && !isLossyUpdate ? root.fixes : root.fixes.flatMap(forReview);
-  return fixes.filter((fix) => isShown(fix) && !isVerboseOnly(fix, root, options));
+  if (isQuestion && !isLossyUpdate) return printed(root.fixes);
+
+  // If an update loses data, a question gets the complete undo too: a guess may be about another attribute.
+  const reviewed = printed(root.fixes.flatMap(forReview));
+  if (!isQuestion || reviewed.some(({ when }) => when !== "if-intended")) return reviewed;
+
+  // If no undo covers every attribute, lead with the partial one, and keep the advice on the others.
+  const partialUndos = root.fixes.filter(({ kind }) => kind === "keep");
+  return [...new Set([...partialUndos, ...printed(root.fixes)])];
 }
 
 function isVerboseOnly(
