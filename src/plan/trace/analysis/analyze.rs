@@ -45,6 +45,7 @@ use json_diff::pulumi_value;
 use json_diff::sort::Gather;
 use resource_diff::engine_keys::PROVIDER_CODE;
 use resource_diff::mismatch::is_lossless_mismatch;
+use resource_diff::normalize::is_empty;
 use std::collections::BTreeMap;
 use std::ops::Deref;
 
@@ -159,9 +160,9 @@ impl ReviewedPlan {
                 .as_ref()
                 .and_then(value)
                 .is_some_and(|prior| value(&documents.new) == Some(prior));
-            // If the state lacks only an element, the provider did return its list, so count it as drift.
-            let is_element = matches!(difference.path.0.last(), Some(Step::Index(_)));
-            let is_unreturned = is_same_input && difference.kind == ChangeKind::Add && !is_element;
+            let is_unreturned = is_same_input
+                && difference.kind == ChangeKind::Add
+                && !is_lost_element(reviewed, &difference);
             // An unchanged input that differs from the state counts as drift, with two exceptions for dynamic
             // resources: the state keeps the provider's old code until the next update, and a null input only
             // declares an output.
@@ -393,6 +394,16 @@ fn is_generated_trigger(
         && attribute.sources.is_empty()
         && attribute.difference.is_property_in(&ATTRIBUTES.triggers)
         && is_generated(&reviewed.documents.old, attribute.path())
+}
+
+/// If the state lacks only an element, the provider did return its list, so that is drift. The exception is a
+/// list that a known trap leaves empty, as it does for IDs in an instance's `securityGroups`.
+fn is_lost_element(reviewed: &ReviewedResource, difference: &AssessedDifference) -> bool {
+    let [list @ .., Step::Index(_)] = difference.path.0.as_slice() else { return false };
+
+    let old = &reviewed.documents.old;
+    let is_left_empty = Path(list.to_vec()).find(old).is_some_and(|list| is_empty(old, list));
+    !(is_left_empty && reviewed.knowledge().trap(&difference.path).is_some())
 }
 
 /// The property under which the cloud API returns a value that shows as added in every plan, if the knowledge base names one. For
