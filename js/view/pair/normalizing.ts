@@ -37,16 +37,17 @@ const NOT_OFFERED: Normalizing = {
 export function normalizingOf(
   conclusion: Conclusion,
   { differences, rows }: PairDiff,
-  { isForUser }: VerdictOptions,
+  { isForUser, hasInvalidRules }: VerdictOptions,
 ): Normalizing {
   const { fix, tool, normalized } = conclusion;
 
   // If a known tool does the comparing, the user cannot change how.
   if (tool !== null) return NOT_OFFERED;
 
-  // If a replacement is left, advise only a provider's author. Skip one that no key causes, as with invalid rules.
+  // If a replacement is left, advise only a provider's author, and only if valid rules blame a key for it.
   const isEnough = withoutOpenKeys(conclusion).normalized.action !== "replace";
-  if (!isEnough && (isForUser || normalized.paths.length === 0)) return NOT_OFFERED;
+  const blamesKey = !hasInvalidRules && normalized.paths.length > 0;
+  if (!isEnough && (isForUser || !blamesKey)) return NOT_OFFERED;
 
   // If a key itself still forces replacement, leave its rule to the hints.
   const stillForcing = new Set(isEnough ? [] : normalized.paths);
