@@ -6,7 +6,7 @@ import type { RulesHandle } from "../wasm/diff.js";
 import { checkDefined } from "./arguments.js";
 import { runtime } from "./module.js";
 
-export interface ParsedRules {
+export interface LoadedRules {
   handle: RulesHandle;
   /** Whether their text has the word `stable`, as a keyword or in a path. */
   mayHaveStable: boolean;
@@ -16,7 +16,7 @@ export interface ParsedRules {
 const MAX_CACHED_TEXTS = 4096;
 const MAX_CACHED_LENGTH = 2_000_000;
 
-const emptyCache = () => ({ entries: new Map<string, ParsedRules>(), length: 0, instance: runtime.instance });
+const emptyCache = () => ({ entries: new Map<string, LoadedRules>(), length: 0, instance: runtime.instance });
 let cache = emptyCache();
 
 /** The rule objects that were valid as a whole when they were first passed. */
@@ -27,7 +27,7 @@ const checked = new WeakSet<object>();
  *
  * @throws TypeError if a rule is invalid.
  */
-export function rulesFor(rules: RuleObject, type: string | undefined): ParsedRules {
+export function rulesFor(rules: RuleObject, type: string | undefined): LoadedRules {
   if (!checked.has(rules)) {
     checkDefined(rules);
     parsed(jsonText(rules, "rules"));
@@ -41,7 +41,7 @@ export function rulesFor(rules: RuleObject, type: string | undefined): ParsedRul
 const hasEntry = (rules: RuleObject, type: string): boolean =>
   Object.hasOwn(rules, type) && isPlainObject(rules[type]);
 
-function parsed(text: string): ParsedRules {
+function parsed(text: string): LoadedRules {
   // A trap discards the module's memory, and with it everything that the handles point to.
   if (cache.instance !== runtime.instance) cache = emptyCache();
   const known = cache.entries.get(text);
@@ -59,7 +59,7 @@ function parsed(text: string): ParsedRules {
   return rules;
 }
 
-function remember(text: string, rules: ParsedRules): void {
+function remember(text: string, rules: LoadedRules): void {
   if (cache.entries.size >= MAX_CACHED_TEXTS || cache.length > MAX_CACHED_LENGTH) {
     for (const { handle } of cache.entries.values()) handle.free();
     cache = emptyCache();

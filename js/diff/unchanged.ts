@@ -1,13 +1,13 @@
 // Remembers the module's answers for equal documents, so that an unchanged resource is not serialized.
 
-import type { ParsedRules } from "./rules.js";
+import type { LoadedRules } from "./rules.js";
 import type { Diff } from "./types.js";
 
 /** Beyond either limit, the cache starts over. That bounds the memory if every call has another shape. */
 const MAX_ANSWERS = 4096;
 const MAX_SHAPES_LENGTH = 2_000_000;
 
-const emptyCache = () => ({ answers: new WeakMap<ParsedRules, Map<string, Diff>>(), count: 0, length: 0 });
+const emptyCache = () => ({ answers: new WeakMap<LoadedRules, Map<string, Diff>>(), count: 0, length: 0 });
 let cache = emptyCache();
 
 /**
@@ -16,7 +16,7 @@ let cache = emptyCache();
  */
 export function unchangedDiff(
   document: object,
-  rules: ParsedRules,
+  rules: LoadedRules,
   type: string | undefined,
   decide: () => Diff,
 ): Diff {
@@ -33,14 +33,14 @@ export function unchangedDiff(
  * Everything but the rules on which the result depends. `stables` lists keys of the document. `oldIs` matters
  * only for keys that differ.
  */
-function shapeOf(document: object, { mayHaveStable }: ParsedRules, type = ""): string {
+function shapeOf(document: object, { mayHaveStable }: LoadedRules, type = ""): string {
   if (!mayHaveStable) return type;
 
   const keys = Object.keys(document).filter((key) => Reflect.get(document, key) !== undefined);
   return JSON.stringify([type, keys]);
 }
 
-function remember(rules: ParsedRules, shape: string, result: Diff): void {
+function remember(rules: LoadedRules, shape: string, result: Diff): void {
   if (cache.count >= MAX_ANSWERS || cache.length > MAX_SHAPES_LENGTH) cache = emptyCache();
 
   const answers = cache.answers.get(rules) ?? new Map<string, Diff>();
