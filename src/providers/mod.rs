@@ -1,4 +1,4 @@
-//! What is known about providers and platforms before any input is read.
+//! Built-in knowledge about providers and platforms, independent of any input.
 //!
 //! Takes a resource type, and often an attribute or a document. Returns what is known about it, from the
 //! tables in `data/` or from the tool's own logic. The parts are lookups, not stages.

@@ -8,7 +8,7 @@ type Paths = Record<string, string[]>;
 /** The rule that a refusal names, as in `rules["topic"]["env"]: `. */
 const LOCATION = /^rules\[(".*?")\]\[(".*?")\]: /;
 
-/** What `compare` says of the replacement, if there is one. Unlike `diff`, it refuses nothing. */
+/** The certainty and order of a replacement, if there is one. Uses `compare`, which refuses nothing. */
 export function replacementUnder(old: object, now: object, options: DiffOptions) {
   const report = compare(old, now, options);
   const { action, atLeast, deleteBeforeReplace } = report.verdict;

@@ -1,4 +1,4 @@
-// What a dynamic resource's state proves, if it lacks a part of a list or masks a value.
+// Drift and security alerts for a dynamic resource whose state lacks list elements or masks a value.
 
 import { describe, expect, test } from "vitest";
 import { review } from "whyreplace";
