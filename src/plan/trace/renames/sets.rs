@@ -10,7 +10,7 @@
 //!
 //! A *slot* is an address with the values planned for it. A *pair* is an old object and the slot that `search` matched it with. A
 //! pair with a `doubt` is only a *candidate*. A *simulation* predicts the next plan after some moves. A slot is *kept* if that plan
-//! no longer replaces or creates it, which *saves* its object. `decide` runs:
+//! no longer replaces or creates it, which *saves* its object. `decide_pairs` runs:
 //!
 //! 1. `add_doubts` marks the pairs that the tool would reject. `best_case` simulates all pairs optimistically.
 //! 2. The pairs without a doubt are `recommended`. `predicted` simulates only those, pessimistically.
@@ -65,7 +65,12 @@ pub fn decide<'o>(objects: &'o Objects<'o>, matching: Matching) -> Moves {
     if matching.pairs().is_empty() {
         return Moves { matching, sets: Vec::new(), effects: Vec::new() };
     }
+    decide_pairs(objects, matching)
+}
 
+/// V8 compiles a whole function on its first call. This one is large, and most plans have no pairs.
+#[inline(never)]
+fn decide_pairs<'o>(objects: &'o Objects<'o>, matching: Matching) -> Moves {
     let wholes = vec![None; matching.destination.len()];
     let mut decider = Decider { objects, blocks: Blocks::new(objects), matching, wholes };
     let mut compared = SlotComparisons::new();
