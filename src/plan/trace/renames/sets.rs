@@ -68,7 +68,8 @@ pub fn decide<'o>(objects: &'o Objects<'o>, matching: Matching) -> Moves {
     decide_pairs(objects, matching)
 }
 
-/// V8 compiles a whole function on its first call. This one is large, and most plans have no pairs.
+/// Never inlined, so that a plan without pairs does not pay for compiling this large function. V8 compiles
+/// a whole WebAssembly function on its first call.
 #[inline(never)]
 fn decide_pairs<'o>(objects: &'o Objects<'o>, matching: Matching) -> Moves {
     let wholes = vec![None; matching.destination.len()];
