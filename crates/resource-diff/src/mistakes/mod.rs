@@ -3,8 +3,8 @@
 
 mod forcing_paths;
 mod list_keys;
-mod misspelled_paths;
 mod misspellings;
+mod path_repairs;
 mod references;
 mod repair;
 mod scalar_keywords;
@@ -42,6 +42,6 @@ pub(crate) fn repairs(sites: &DecidedSites, index: &SpellingIndex) -> Vec<Repair
     let forcing = forcing_paths(sites);
     let mut repairs = scalar_keywords::scalar_keyword_repairs(&sites.differences, &forcing);
     repairs.extend(list_keys::list_key_repairs(&sites.differences, &forcing));
-    repairs.extend(misspelled_paths::path_repairs(sites, index));
+    repairs.extend(path_repairs::path_repairs(sites, index));
     repairs
 }
