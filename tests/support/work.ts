@@ -4,9 +4,13 @@ import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { Session } from "node:inspector/promises";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import binaryen from "binaryen";
 import { afterAll } from "vitest";
 import { type Package, packed } from "./packed.js";
+
+type DiffPackage = typeof import("whyreplace/diff");
+type Diff = DiffPackage["diff"];
 
 /** The WebAssembly features that the build enables. */
 const FEATURES = [
@@ -53,6 +57,24 @@ export async function countedPackage(): Promise<CountedPackage> {
   }
 
   return { whyreplace, takenByPart, taken: () => takenByPart().then(({ core, scripts }) => core + scripts) };
+}
+
+/** Returns a function that calls the packed `diff`, and returns its action and the work of its module. */
+export async function countedDiff(): Promise<
+  (...args: Parameters<Diff>) => { action: string; work: number }
+> {
+  const installed = join(packed().folder, "node_modules", "whyreplace", "dist", "package");
+  const { report, entered } = counter();
+  const counted = new WebAssembly.Module(reporting(readFileSync(join(installed, "diff.wasm"))));
+  const entry = pathToFileURL(join(installed, "diff.js")).href;
+  const { diff, init }: DiffPackage = await import(/* @vite-ignore */ entry);
+  await whileCounting(report, () => init(counted));
+
+  return (...args) => {
+    entered.value = 0;
+    const { action } = diff(...args);
+    return { action, work: entered.value };
+  };
 }
 
 /** Returns a function that runs the packed CLI on some files, and returns the work of its module. */

@@ -1,9 +1,11 @@
 //! Finds rules whose path has a typo, such as `regoin: immutable` beside a changed `region`.
 
+use super::candidates::Candidates;
 use super::spelling_index::{SpellingIndex, are_similar};
 use crate::decide::{DecidedSites, SiteContext, SiteDecision};
 use crate::rules::{Rule, Rules};
 use json_diff::diagnostic::{Code, Problem};
+use json_diff::json::{Document, NodeId};
 use json_diff::kinds::ValueType;
 use json_diff::path::{Path, Step, unquoted_steps};
 use json_diff::pulumi_value::type_of;
@@ -11,7 +13,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// Returns what a rule's pattern should be to match a path, if it has one kind of mistake in the step at a
-/// depth.
+/// depth. It is called only for the [`Candidates`] of that step.
 pub type Correction<'c> = &'c dyn Fn(&Rule, &Path, usize) -> Option<Path>;
 
 /// A rule, and the pattern that it was probably meant to have.
@@ -61,11 +63,12 @@ pub fn misspelled_rules<'r>(
     // Search twice as deep as the pattern is long, because the rule may lack a `[*]` after each key.
     let max_depth = 2 * longest;
 
+    let mut candidates = Candidates::new(index);
     let mut found = Vec::new();
     for (_, context) in sites.contexts(is_searched) {
         let paths = changed_paths(&context, max_depth);
-        let mut check = |path: &Path, depth: usize, spelling: &Step, correct: Correction| {
-            for position in index.similar_to(spelling) {
+        let mut check = |path: &Path, depth: usize, positions: &[usize], correct: Correction| {
+            for &position in positions {
                 if let Some(rule) = suspects[position]
                     && let Some(meant) = correct(rule, path, depth)
                     && !names_cost(sites.differences.rules(), path, depth)
@@ -79,15 +82,19 @@ pub fn misspelled_rules<'r>(
         // Look for missing quotes in a path before its parents. A rule is reported only once, and the
         // longer path may show more keys that need quotes.
         for path in paths.iter().rev() {
-            for (depth, step) in path.0.iter().enumerate() {
+            // A key without its quotes takes at least two steps of a pattern.
+            for (depth, step) in path.0.iter().enumerate().take(longest.saturating_sub(1)) {
                 for part in parts_of(step) {
-                    check(path, depth, &part, &|rule, path, depth| with_quotes(&rule.pattern, path, depth));
+                    let positions = index.similar_to(&part);
+                    check(path, depth, &positions, &|rule, path, depth| {
+                        with_quotes(&rule.pattern, path, depth)
+                    });
                 }
             }
         }
         for path in &paths {
             for (depth, step) in path.0.iter().enumerate() {
-                check(path, depth, step, correct_spelling);
+                check(path, depth, candidates.at(depth, step), correct_spelling);
             }
         }
     }
@@ -108,31 +115,48 @@ fn cost_warning(Misspelling { rule, meant }: &Misspelling) -> Problem {
     Problem::new(Code::RuleMisspelled, message, *span).with_note(note)
 }
 
-/// The path of a difference, and those inside its values: a block that is added or removed is one difference.
-fn changed_paths(context: &SiteContext, max_depth: usize) -> BTreeSet<Path> {
-    let sides = [(context.documents.old, context.old), (context.documents.new, context.new)];
-    let mut paths = BTreeSet::new();
-    paths.insert(context.path());
-    for (document, node) in sides {
-        let mut pending: Vec<_> = node.map(|node| (node, context.path())).into_iter().collect();
-        while let Some((node, path)) = pending.pop() {
-            let below = |step| Path([&path.0[..], &[step]].concat());
-            match type_of(document, node) {
-                _ if path.0.len() >= max_depth => {}
-                ValueType::Map => pending.extend(
-                    document
-                        .members(node)
-                        .map(|each| (each.value, below(Step::Key(document.text(each.key))))),
-                ),
-                ValueType::List => {
-                    pending.extend(document.elements(node).map(|each| (each, below(Step::Index(0)))));
-                }
-                _ => {}
-            }
-            paths.insert(path);
+/// The path of a difference, and those inside its values, sorted: a block that is added or removed is one
+/// difference.
+fn changed_paths(context: &SiteContext, max_depth: usize) -> Vec<Path> {
+    let own = context.path();
+    let mut inner = BTreeSet::new();
+    for (document, node) in [(context.documents.old, context.old), (context.documents.new, context.new)] {
+        if let Some(node) = node {
+            add_inner_paths(document, node, &own, max_depth, &mut inner);
         }
     }
+
+    let mut paths = vec![own];
+    paths.extend(inner);
     paths
+}
+
+/// Adds the paths inside a value. All elements of a list get the index 0.
+fn add_inner_paths(
+    document: &Document,
+    node: NodeId,
+    path: &Path,
+    max_depth: usize,
+    paths: &mut BTreeSet<Path>,
+) {
+    if path.0.len() >= max_depth {
+        return;
+    }
+
+    let mut add = |step: Step, value: NodeId| {
+        let below = Path([&path.0[..], &[step]].concat());
+        add_inner_paths(document, value, &below, max_depth, paths);
+        paths.insert(below);
+    };
+    match type_of(document, node) {
+        ValueType::Map => {
+            for member in document.members(node) {
+                add(Step::Key(document.text(member.key)), member.value);
+            }
+        }
+        ValueType::List => document.elements(node).for_each(|element| add(Step::Index(0), element)),
+        _ => {}
+    }
 }
 
 /// The pattern that would match `path`, if `pattern` has a typo in the key at `depth`.
@@ -148,11 +172,18 @@ pub fn without_typo(pattern: &Path, path: &Path, depth: usize) -> Option<Path> {
 
 /// The pattern that would match `path`, if `pattern` ends with the key at `depth`, and has a wrong `[*]`.
 pub fn with_elements(pattern: &[Step], path: &Path, depth: usize) -> Option<Path> {
-    let as_pattern =
-        |step: &Step| if Step::AnyElement.covers(step) { Step::AnyElement } else { step.clone() };
-    let meant = Path(path.0[..=depth].iter().map(as_pattern).collect());
+    let meant = path.0[..=depth].iter().map(without_index);
     let is_key = |step: &&Step| **step != Step::AnyElement;
-    (meant.0 != pattern && meant.0.iter().filter(is_key).eq(pattern.iter().filter(is_key))).then_some(meant)
+    let has_same_keys = meant.clone().filter(is_key).eq(pattern.iter().filter(is_key));
+    if !has_same_keys || meant.clone().eq(pattern) {
+        return None;
+    }
+
+    Some(Path(meant.cloned().collect()))
+}
+
+fn without_index(step: &Step) -> &Step {
+    if Step::AnyElement.covers(step) { &Step::AnyElement } else { step }
 }
 
 /// The steps that a key would be read as without its quotes, if they are several.
@@ -209,7 +240,7 @@ fn has_typo_at(pattern: &Path, path: &Path, depth: usize) -> bool {
         return false;
     };
     let unnumbered = |key: &str| key.replace(|character: char| character.is_ascii_digit(), "");
-    unnumbered(a) != unnumbered(b)
+    pattern.0.iter().zip(&path.0).enumerate().all(|(at, (own, step))| at == depth || own.covers(step))
+        && unnumbered(a) != unnumbered(b)
         && are_similar(written, changed)
-        && pattern.0.iter().zip(&path.0).enumerate().all(|(at, (own, step))| at == depth || own.covers(step))
 }

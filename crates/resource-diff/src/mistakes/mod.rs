@@ -1,6 +1,7 @@
 //! Finds valid rules that probably do not do what their author meant. Unlike a lint, this needs the
 //! documents.
 
+mod candidates;
 mod forcing_paths;
 mod list_keys;
 mod misspellings;

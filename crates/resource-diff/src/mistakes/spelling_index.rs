@@ -3,10 +3,14 @@
 //! The *variants* of a key are the key without case and separators, and each way to drop one character from
 //! that. Two keys share one if they differ by an insertion, a substitution or a transposition: `regoin` and
 //! `region` share `regin`.
+//!
+//! Most keys resemble no rule. A checksum of each variant shows that without building the variants.
 
 use crate::rules::Rule;
-use json_diff::path::Step;
+use json_diff::path::{Path, Step};
+use json_diff::sort::Order;
 use std::collections::BTreeMap;
+use std::mem;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
@@ -18,6 +22,8 @@ const KEY_LENGTHS: RangeInclusive<usize> = 4..=64;
 pub struct SpellingIndex {
     rules: Vec<Rc<Rule>>,
     by_variant: BTreeMap<String, Vec<usize>>,
+    /// The checksums of the variants, sorted.
+    checksums: Vec<u32>,
 }
 
 impl SpellingIndex {
@@ -30,7 +36,10 @@ impl SpellingIndex {
                 });
             }
         }
-        SpellingIndex { rules: rules.to_vec(), by_variant }
+
+        let mut checksums: Vec<u32> = by_variant.keys().map(|variant| checksum(variant)).collect();
+        checksums.order();
+        SpellingIndex { rules: rules.to_vec(), by_variant, checksums }
     }
 
     /// The rule at each position, if it is among `wanted`. Those must be in the order given to [`Self::new`].
@@ -39,14 +48,32 @@ impl SpellingIndex {
         self.rules.iter().map(|rule| wanted.next_if(|next| Rc::ptr_eq(next, rule))).collect()
     }
 
-    /// The positions of the rules that have a key similar to this one. A position can repeat.
+    pub fn pattern(&self, position: usize) -> &Path {
+        &self.rules[position].pattern
+    }
+
+    /// A quick test that holds for each key that is similar to a rule's, and for few others.
+    fn may_resemble(&self, key: &str) -> bool {
+        let is_known = |sum: u32| self.checksums.binary_search(&sum).is_ok();
+        let whole = checksum(key);
+        is_known(whole) || key.chars().any(|dropped| is_known(whole.wrapping_sub(weight(dropped))))
+    }
+
+    /// The positions of the rules that have a key similar to this one, each once.
     pub fn similar_to(&self, step: &Step) -> Vec<usize> {
+        if !matches!(step, Step::Key(key) if self.may_resemble(key)) {
+            return Vec::new();
+        }
+
         let mut positions = Vec::new();
         each_variant(step, &mut |variant| {
             if let Some(found) = self.by_variant.get(variant) {
                 positions.extend_from_slice(found);
             }
         });
+
+        let mut is_listed = vec![false; self.rules.len()];
+        positions.retain(|&position| !mem::replace(&mut is_listed[position], true));
         positions
     }
 }
@@ -61,11 +88,30 @@ pub fn are_similar(one: &Step, other: &Step) -> bool {
 /// A key without case and separators.
 pub fn folded(key: &str) -> String {
     let mut folded = key.to_ascii_lowercase();
-    folded.retain(|character| !matches!(character, '_' | '-'));
+    folded.retain(|character| !is_separator(character));
     folded
 }
 
-/// This runs for each changed key, so the variants share one buffer.
+fn is_separator(character: char) -> bool {
+    matches!(character, '_' | '-')
+}
+
+/// The sum of the weights of a key's characters, so dropping one subtracts its weight.
+fn checksum(key: &str) -> u32 {
+    key.chars().map(weight).fold(0, u32::wrapping_add)
+}
+
+/// Cubing spreads the sums, so that `ad` and `bc` have different ones.
+fn weight(character: char) -> u32 {
+    if is_separator(character) {
+        return 0;
+    }
+
+    let code = u32::from(character.to_ascii_lowercase());
+    code.wrapping_mul(code).wrapping_mul(code)
+}
+
+/// The variants share one buffer.
 fn each_variant(step: &Step, visit: &mut dyn FnMut(&str)) {
     let Step::Key(key) = step else { return };
     let folded = folded(key);
