@@ -11,6 +11,8 @@ import type { RichText } from "../types.js";
 import { keyNames, keyText } from "./key-names.js";
 import type { PairRow } from "./rows.js";
 
+export const ASSUMED_WITHOUT_RULE: RichText = ["A key without a rule is assumed to be mutable."];
+
 /** Empty if no key is assumed to be mutable. */
 export function assumedText(conclusion: Conclusion, rows: readonly PairRow[]): RichText {
   const assumed = assumedMutable(conclusion);

@@ -20,6 +20,8 @@ interface VerdictTerms {
   counted: string;
   /** The verdict on one row. Only a whole object is created or deleted. */
   effect?: KeyEffect;
+  /** Whether "likely" precedes `label` and `counted`. For a possible verdict, "possibly" does instead. */
+  isLikely?: boolean;
 }
 
 /** Gravest first. */
@@ -39,9 +41,10 @@ export const VERDICTS: Record<PredictedVerdict, VerdictTerms> = {
   },
   "likely-replace": {
     rank: 3,
-    label: "LIKELY REPLACE",
-    counted: "likely to replace",
+    label: "REPLACE",
+    counted: "to replace",
     effect: { kind: "replace", text: "Likely forces replacement" },
+    isLikely: true,
   },
   "update-or-replace": {
     rank: 4,
@@ -51,9 +54,10 @@ export const VERDICTS: Record<PredictedVerdict, VerdictTerms> = {
   },
   "likely-update": {
     rank: 5,
-    label: "LIKELY UPDATE",
-    counted: "likely to update",
+    label: "UPDATE",
+    counted: "to update",
     effect: { kind: "update", text: "Likely updates in place" },
+    isLikely: true,
   },
   update: {
     rank: 5,
@@ -64,14 +68,15 @@ export const VERDICTS: Record<PredictedVerdict, VerdictTerms> = {
   create: { rank: 6, label: "CREATE", counted: "to create" },
   "likely-no-change": {
     rank: 7,
-    label: "LIKELY NO CHANGE",
-    counted: "likely unaffected",
+    label: "NO CHANGE",
+    counted: "unaffected",
     effect: { kind: "no-op", text: "Likely no change" },
+    isLikely: true,
   },
   "no-change": {
     rank: 7,
     label: "NO CHANGE",
-    counted: "likely unaffected",
+    counted: "unaffected",
     effect: { kind: "no-op", text: "No change" },
   },
 };

@@ -2,11 +2,12 @@
 
 use super::alignment::ListAlignment;
 use super::layout::Layout;
+use super::suggest::conversion::names_version;
 use crate::schema::{Cause, Grade};
 use json_diff::diff::PathId;
 use json_diff::path::Path;
 use resource_diff::decide::ChangeEffect;
-use resource_diff::rules::Term;
+use resource_diff::rules::{EqualityWord, Term, Word};
 
 /// Explains the differences of one comparison.
 #[derive(Default)]
@@ -47,6 +48,11 @@ impl RuleSuggestion {
         self.grade == Grade::Certain && !self.settles_all && self.rules.len() == 1
     }
 
+    /// Whether a report offers it. One that would equate versions only explains how the values differ.
+    pub fn is_offered(&self) -> bool {
+        !self.rules.iter().any(SuggestedRule::equates_versions)
+    }
+
     pub fn patterns(&self) -> impl Iterator<Item = &Path> {
         self.rules.iter().map(|rule| &rule.pattern)
     }
@@ -59,6 +65,15 @@ pub struct SuggestedRule {
     pub words: Vec<Term>,
     /// The fact that the user must confirm.
     pub same_if: Option<String>,
+}
+
+impl SuggestedRule {
+    /// Whether it adds a conditional `number` to a version, which would hide an edit from `"15.10"` to `15.1`.
+    fn equates_versions(&self) -> bool {
+        let adds_number =
+            self.words.last().is_some_and(|term| term.word == Word::Equality(EqualityWord::Number));
+        adds_number && self.same_if.is_some() && self.pattern.keys().last().is_some_and(names_version)
+    }
 }
 
 /// Differences in a list or object with one cause.

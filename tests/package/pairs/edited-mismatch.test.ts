@@ -34,14 +34,35 @@ test.each([
 test.each([
   ["ratio", '"1.10"', "1.2"],
   ["ratio", '"1.2"', "1.30"],
-  ["engine_version", '"14.9"', "15.1"],
-  ["imageTag", '"2"', "2.1"],
 ])("%s from %s to %s may be a version, so its conversion is conditional", (key, old, now) => {
   const report = compared(key, old, now);
   expect(report.findings).toMatchObject([
     { reallyChanges: "yes", suggestion: { grade: "likely", rule: ["number"], sameIf: expect.any(String) } },
   ]);
   expect(supportedSuggestions(differencesIn(report))).toEqual([]);
+});
+
+test.each([
+  ["engine_version", '"14.9"', "15.1", "yes"],
+  ["imageTag", '"2"', "2.1", "yes"],
+  ["version", '"15.10"', "15.1", "unknown"],
+  ["chartVersion", "3.2", '"3.20"', "unknown"],
+  ["versions", '["15.10"]', "[15.1]", "unknown"],
+  ["values", String.raw`"{\"release\": \"2.10\"}"`, String.raw`"{\"release\": 2.1}"`, "unknown"],
+])("%s from %s to %s is a version, so `number` is not suggested", (key, old, now, reallyChanges) => {
+  const report = compared(key, old, now, { rules: { "*": { [key]: "immutable" } } });
+  expect(report.findings).toMatchObject([{ reallyChanges, suggestion: null }]);
+  expect(report.suggested.likely.action).toBe("replace");
+});
+
+test.each([
+  ["version", '"5.7"', "5.7", "certain"],
+  ["ratio", '"0.50"', "0.5", "likely"],
+  ["versions", '{"weight": "0.50"}', '{"weight": 0.5}', "likely"],
+])("%s from %s to %s keeps its rule", (key, old, now, grade) => {
+  const report = compared(key, old, now);
+  expect(report.findings).toMatchObject([{ suggestion: { grade, rule: ["number"] } }]);
+  expect(report.suggested.likely.action).toBe("no-op");
 });
 
 test.each([

@@ -60,7 +60,8 @@ fn numeric(context: &SiteContext, text: &str, number: &str) -> Option<Conversion
     Some(Conversion { word: EqualityWord::Number, same_if: may_be_version.then_some(NOT_A_VERSION) })
 }
 
-fn names_version(key: &str) -> bool {
+/// Whether a key suggests that its value is a version, such as `engineVersion` or `image_tag`.
+pub fn names_version(key: &str) -> bool {
     let name = fold_name(key);
     name.contains("version")
         || ["release", "revision", "runtime", "tag"].iter().any(|end| name.ends_with(end))

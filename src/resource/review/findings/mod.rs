@@ -267,7 +267,7 @@ impl<'d> FindingReader<'d> {
             settled_by: class.settled_by().map(|kind| settlement(kind, context.resolved())),
             embedded: differences.pairs.pair(differences.paths.pair_of(context.site.path)).embedded,
             group: group.map(|index| index as u32),
-            suggestion: suggestion.map(|index| self.suggestion(index, remaining)),
+            suggestion: suggestion.and_then(|index| self.suggestion(index, remaining)),
             old,
             new,
             ..assessed.finding(message)
@@ -344,7 +344,7 @@ impl<'d> FindingReader<'d> {
             total: group.members.len() as u32,
             moved,
             keys,
-            suggestion: group.suggestion.map(|index| self.suggestion(index, group.nested.remaining)),
+            suggestion: group.suggestion.and_then(|index| self.suggestion(index, group.nested.remaining)),
             path,
         }
     }
@@ -393,7 +393,7 @@ impl<'d> FindingReader<'d> {
     }
 
     /// Builds a reported suggestion. `left` counts the findings that it leaves.
-    fn suggestion(&self, index: usize, left: usize) -> Suggestion {
+    fn suggestion(&self, index: usize, left: usize) -> Option<Suggestion> {
         let outcome =
             self.documents.and_then(|documents| self.explained.suggested_outcomes(documents)[index].clone());
         described_suggestion(&self.explanation.suggestions[index], left, outcome)
@@ -408,12 +408,16 @@ fn moved_element(alignment: &ListAlignment, path: &str) -> Option<MovedElement> 
     Some(MovedElement { from: element(old), to: element(new), matched_by })
 }
 
-/// Converts a suggestion for the report.
+/// Converts a suggestion for the report, unless it is not offered.
 pub fn described_suggestion(
     suggestion: &RuleSuggestion,
     left: usize,
     outcome: Option<Outcome>,
-) -> Suggestion {
+) -> Option<Suggestion> {
+    if !suggestion.is_offered() {
+        return None;
+    }
+
     let RuleSuggestion { grade, rules, settles_all, .. } = suggestion;
     let words = |rule: &SuggestedRule| rule.words.iter().map(ToString::to_string).collect();
     let outer = rules.first();
@@ -423,7 +427,7 @@ pub fn described_suggestion(
         same_if: rule.same_if.clone(),
     });
 
-    Suggestion {
+    Some(Suggestion {
         grade: *grade,
         path: outer.map_or_else(String::new, |rule| rule.pattern.to_string()),
         rule: outer.map_or_else(Vec::new, words),
@@ -431,7 +435,7 @@ pub fn described_suggestion(
         inside: inside.collect(),
         left: if *settles_all { 0 } else { left as u32 },
         outcome,
-    }
+    })
 }
 
 fn settlement(kind: SettledBy, resolved: &ResolvedRules) -> Settlement {

@@ -57,7 +57,8 @@ impl ExplainedDecision {
         let suggestions = &self.explanation().suggestions;
         let ties = self.ties();
         let up_to = |grade| {
-            let is_accepted = |index: usize| suggestions[index].grade <= grade;
+            let is_accepted =
+                |index: usize| suggestions[index].grade <= grade && suggestions[index].is_offered();
             let accepted: Vec<usize> = (0..suggestions.len()).filter(|index| is_accepted(*index)).collect();
             let mut remaining = self.remaining(documents, &ties, &accepted);
             for ((decision, site), by) in self.decision.sites.site_decisions().zip(&ties.settled_by) {
@@ -85,7 +86,7 @@ impl ExplainedDecision {
         let mut is_accepted = vec![false; suggestions.len()];
         let mut order = Vec::new();
         for index in sites.iter().filter_map(|site| site.suggestion) {
-            if order.len() < limit && !is_accepted[index] {
+            if order.len() < limit && !is_accepted[index] && suggestions[index].is_offered() {
                 is_accepted[index] = true;
                 order.push(index);
             }

@@ -185,9 +185,11 @@ pub fn suggestions(
     let mut trials: Vec<SidesTrial> = all.iter().map(SidesTrial::new).collect();
     let mut outcomes = Vec::new();
     for found in useful.iter().take(OUTCOMES) {
-        for (part, trial) in trials.iter_mut().enumerate() {
-            let alone = if part == found.part { found.alone.as_ref() } else { None };
-            trial.accept(&found.suggestion, alone);
+        if found.suggestion.is_offered() {
+            for (part, trial) in trials.iter_mut().enumerate() {
+                let alone = if part == found.part { found.alone.as_ref() } else { None };
+                trial.accept(&found.suggestion, alone);
+            }
         }
         let combined = combined_outcome(trials.iter().map(|trial| trial.outcome.clone()));
         outcomes.push(at_least_minimum(combined));
@@ -204,14 +206,16 @@ pub fn suggestions(
 
 /// The outcome with the suggestions up to a grade accepted.
 pub fn outcome_up_to(all: &[ThreeSides], suggestions: &[ThreeWaySuggestion], most: Grade) -> Outcome {
+    let is_accepted = |suggestion: &RuleSuggestion| suggestion.grade <= most && suggestion.is_offered();
+
     // If every suggestion is accepted, reuse the last one's outcome, which already includes them all.
     if let Some(ThreeWaySuggestion { outcome: Some(with_all), .. }) = suggestions.last()
-        && suggestions.iter().all(|found| found.suggestion.grade <= most)
+        && suggestions.iter().all(|found| is_accepted(&found.suggestion))
     {
         return with_all.clone();
     }
     let accepted =
-        suggestions.iter().map(|found| &found.suggestion).filter(|suggestion| suggestion.grade <= most);
+        suggestions.iter().map(|found| &found.suggestion).filter(|suggestion| is_accepted(suggestion));
     let of_sides = |sides: &ThreeSides| {
         let reaching =
             accepted.clone().filter(|suggestion| sides.three_way.is_reached_by(suggestion.patterns()));
@@ -251,7 +255,6 @@ impl ThreeWaySuggestion {
     }
 
     pub fn attach(&self, findings: &mut [Finding]) {
-        findings[self.finding].suggestion =
-            Some(described_suggestion(&self.suggestion, 0, self.outcome.clone()));
+        findings[self.finding].suggestion = described_suggestion(&self.suggestion, 0, self.outcome.clone());
     }
 }
