@@ -15,7 +15,7 @@ const folder = join(root, "dist", "screenshots");
 /** The steps before each screenshot, starting from the page's first example. */
 const STATES = {
   first: () => undefined,
-  fixed: (page) => untilVerdict(page, () => click(page, "Try the workaround", ".verdict")),
+  fixed: (page) => untilVerdict(page, () => click(page, "Try the edits", ".verdict")),
   inferred: (page) =>
     untilVerdict(page, () =>
       set(page, { type: "", rules: "{}", old: lambda("python3.12", 512), new: lambda("python3.13", "512") }),

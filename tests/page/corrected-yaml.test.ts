@@ -18,7 +18,7 @@ test.each([
   const shown = await site.page();
   await shown.compare('{"a": "1", "b": 1}', now);
   const toasts = await recordToasts(shown.page);
-  await shown.after(() => shown.page.getByRole("button", { name: "Try reverting" }).click());
+  await shown.after(() => shown.page.getByRole("button", { name: "Try the edits" }).click());
 
   expect(await shown.text("new")).toMatch(corrected);
   expect(await toasts()).toEqual(notes);

@@ -21,7 +21,7 @@ test("the focus stays in the result if a fix moves the remedy", async () => {
   const shown = await site.page();
   await shown.compare('{"zone": "a"}', '{"zone": "b"}', '{"*": {"zone": "immutable"}}');
 
-  await shown.after(() => shown.page.getByRole("button", { name: "Try reverting" }).click());
+  await shown.after(() => shown.page.getByRole("button", { name: "Try the edits" }).click());
   await expect.poll(() => shown.page.locator(".pair :focus").count()).toBe(1);
 });
 

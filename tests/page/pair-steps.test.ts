@@ -99,14 +99,14 @@ test("sides that keep their labels are compared, and corrected inside them", asy
   expect(await shown.attributes("tbody.row", "data-path")).toEqual(["ttl"]);
 
   await shown.after(() => shown.classify("ttl", "immutable"));
-  await shown.after(() => button("Try the workaround").click());
+  await shown.after(() => button("Try the edits").click());
   expect(await shown.text("new")).toBe("news: { ttl: 300 }");
 });
 
 test("a fix can be undone after an answer, which stays", async () => {
   const now = '{"size": 20, "port": 80}';
   await shown.compare('{"size": 10, "port": "80"}', now, '{"*": {"port": "immutable"}}');
-  await shown.after(() => button("Try the workaround").click());
+  await shown.after(() => button("Try the edits").click());
   await shown.after(() => shown.classify("size", "mutable"));
   const notice = shown.page.getByText("New was edited");
   expect(await notice.count()).toBe(1);
@@ -124,9 +124,9 @@ test("a fix can be undone after an answer, which stays", async () => {
 test("an edit that an answer calls for can be tried after a fix", async () => {
   const [old, now] = ['{"size": 10, "port": "80"}', '{"size": 20, "port": 80}'];
   await shown.compare(old, now, '{"*": {"port": "immutable"}}');
-  await shown.after(() => button("Try the workaround").click());
+  await shown.after(() => button("Try the edits").click());
   await shown.after(() => shown.classify("size", "immutable"));
-  await shown.after(() => button("Try reverting").click());
+  await shown.after(() => button("Try the edits").click());
   expect(await shown.text("new")).toBe(old);
 
   await shown.after(() => button("Undo the fix").click());
@@ -139,7 +139,7 @@ test("the focus stays in the element if a shortcut removes the button that undoe
     '{"size": 20, "port": 80}',
     '{"*": {"port": "immutable"}}',
   );
-  await shown.after(() => button("Try the workaround").click());
+  await shown.after(() => button("Try the edits").click());
   await shown.after(() => shown.classify("size", "immutable"));
   await shown.after(() => button("Undo the fix").press("ControlOrMeta+z"));
   await expect.poll(() => shown.page.locator(".verdict:focus").count()).toBe(1);
@@ -179,8 +179,8 @@ test("marking another key as immutable keeps the fix of a mismatch, and the reve
 
   expect(await page.locator(".remedy p > b").allInnerTexts()).toEqual([
     "If unintended:",
-    "Fix:",
-    "Workaround:",
+    "Separately:",
+    "Or:",
   ]);
   expect(await page.locator("button.primary:visible").allInnerTexts()).toEqual(["Try all edits"]);
 });

@@ -108,7 +108,7 @@ describe("the page, before the module has loaded,", () => {
 
   test("applies the fix once it can", async () => {
     const { shown, page, release } = await open();
-    await page.getByRole("button", { name: "Try the workaround" }).click();
+    await page.getByRole("button", { name: "Try the edits" }).click();
     await page.locator(".progress").waitFor();
     expect((await shown.after(async () => release())).verdict.action).toBe("no-op");
   });

@@ -41,7 +41,7 @@ describe("the first screen", () => {
       'destroy: "replication_factor": 3,',
       'change: "retention_ms": 604800000,',
     ]);
-    await shown.after(() => button("Try the workaround").click());
+    await shown.after(() => button("Try the edits").click());
     expect(await shown.text("new")).toBe(await shown.text("old"));
     expect(await texts("button:focus")).toEqual(["Undo the fix"]);
     await shown.after(() => button("Undo the fix").click());
@@ -49,7 +49,7 @@ describe("the first screen", () => {
   });
 
   test("a paste drops the introduction, type and rules, even after the fix", async () => {
-    await shown.after(() => button("Try the workaround").click());
+    await shown.after(() => button("Try the edits").click());
     await page.locator(".intro").click();
     await shown.paste('{"partitions": 1}');
     await page.getByText("Waiting for New.").waitFor();

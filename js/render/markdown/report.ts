@@ -19,6 +19,9 @@ import { titleText } from "./title.js";
 /** GitHub allows 65,536 characters in a comment. The rest is left for text that the caller adds. */
 const DEFAULT_LIMIT = 60_000;
 
+/** @internal */
+export const COMMENT_VIEW = { surface: "markdown", isReview: true } as const;
+
 /** Options of `toMarkdown` and `plansToMarkdown`. */
 export interface MarkdownOptions {
   /** Names the report in its heading and in the hidden marker on its first line, `<!-- whyreplace:TITLE -->`. */
@@ -48,12 +51,7 @@ export function toMarkdown(report: PlainReport, options: GatedMarkdownOptions | 
     gate: result,
   }: GatedMarkdownOptions = typeof options === "number" ? { limit: options } : options;
   const gate = gateViewOf(result, { verbose, surface: "markdown" });
-  const view = reportView(report, {
-    verbose,
-    surface: "markdown",
-    isReview: true,
-    gated: gate !== undefined,
-  });
+  const view = reportView(report, { ...COMMENT_VIEW, verbose, gated: gate !== undefined });
   return renderMarkdown(view, { title, limit, gate });
 }
 

@@ -6,6 +6,7 @@ import { type BothSides, splitSides } from "#package/bridge/sides.js";
 import { topLevelKeysOf } from "#package/bridge/source.js";
 import { isPlan } from "#package/model/resources.js";
 import { earlyTotals } from "#package/view/plan/summary/summary.js";
+import type { RichText } from "#package/view/types.js";
 import { documentQueries } from "../report/document.js";
 import { DisplayError } from "../report/errors.js";
 import { textBlob } from "../report/export.js";
@@ -99,8 +100,8 @@ const METHODS = {
     return { detail, rules: rulesFor(detail) };
   },
   ...documentQueries(() => current().presenter.document),
-  export: (kind: ExportKind, withSuggestions = false, otherNew?: string) =>
-    withNew(otherNew, (session) => session.export(kind, withSuggestions)),
+  export: (kind: ExportKind, withSuggestions = false, otherNew?: string, assumption?: RichText) =>
+    withNew(otherNew, (session) => session.export(kind, withSuggestions, assumption)),
   forecast: (withSuggestions: boolean, otherNew?: string) =>
     withNew(otherNew, (session) => session.forecast(withSuggestions)),
   pairOf: (id: number) => current().pairOf(id),

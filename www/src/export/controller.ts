@@ -2,6 +2,7 @@
 
 import type { Forecast } from "#package/codegen/forecast.js";
 import { withPeriod } from "#package/text/strings.js";
+import type { RichText } from "#package/view/types.js";
 import { Canceled } from "../engine/client.js";
 import type { ExportKind } from "../engine/session.js";
 import { isRewrittenAsJson, REWRITTEN_AS_JSON } from "../report/corrected.js";
@@ -56,10 +57,14 @@ export class ExportController {
   /** Set while the dialog is open. */
   dialog: Dialog | undefined;
 
-  /** `untriedNew` gives New as it was before a remedy was tried, if one was. */
+  /**
+   * `untriedNew` gives New as it was before a remedy was tried, if one was. `assumption` gives the page's
+   * sentence on the keys without an answer, which a report lacks.
+   */
   constructor(
     private readonly context: Context,
     private readonly untriedNew: () => string | undefined,
+    private readonly assumption: () => RichText,
   ) {}
 
   get kinds(): readonly ExportKind[] {
@@ -150,7 +155,13 @@ export class ExportController {
 
   async #generate(kind: ExportKind, withSuggestions: boolean): Promise<ExportedText> {
     if (!this.context.analysis.isCurrent) throw new Canceled();
-    return this.context.analysis.query("export", kind, withSuggestions, this.#newFor(kind));
+    return this.context.analysis.query(
+      "export",
+      kind,
+      withSuggestions,
+      this.#newFor(kind),
+      this.assumption(),
+    );
   }
 
   /** A remedy erases the mismatches that code and rules must handle. A report describes the documents as shown. */

@@ -46,8 +46,11 @@ export function pairLines(resource: Resource, layout: ObjectLayout | undefined):
       isSchemaDetail: layout?.schemaDetails.has(line.row) === true,
       reallyChanges: shownDiagnosis(line.row).reallyChanges,
     }))
-    .sort(byGravity);
+    .sort((a, b) => Number(isRejected(b)) - Number(isRejected(a)) || byGravity(a, b));
 }
+
+/** A rejected key comes first, because the verdict names it, and nothing else is applied. */
+const isRejected = ({ row }: ListedRow): boolean => row.effect?.verdict === "rejected";
 
 /**
  * A rule can change a row's path and its ID, so the key is its label. A removed and an

@@ -1,6 +1,6 @@
 import { html } from "lit";
-import { toMarkdown } from "whyreplace";
 import { EXPORTS } from "../export/controller.js";
+import { exportedMarkdown } from "../report/assumption.js";
 import { prettyJson, textBlob } from "../report/export.js";
 import { download } from "../ui/clipboard.js";
 import { count, number, showIf, type View } from "../ui/text.js";
@@ -55,7 +55,7 @@ function linkView(share: ShareController, { link, report }: Draft): View {
     return html`<p class="note"><progress aria-label="Progress"></progress> Creating the link…</p>`;
   const alternatives = report
     ? html`<div class="bar link-line">
-        <button @click=${() => share.copy(toMarkdown(report), "Markdown")}>Copy as Markdown</button>
+        <button @click=${() => share.copy(exportedMarkdown(report), "Markdown")}>Copy as Markdown</button>
         <button @click=${() => download(textBlob(prettyJson(report)), EXPORTS.report.file)}>Download report</button>
       </div>`
     : html`<p>Use the Export menu instead.</p>`;

@@ -1,0 +1,127 @@
+// The remedies for two documents on the page: their buttons, and the assumptions that they keep.
+/** @module-tag browser */
+
+import { beforeEach, describe, expect, test } from "vitest";
+import { Site } from "../support/browser/page.js";
+
+const site = await Site.open();
+const shown = await site.tab();
+const { page } = shown;
+beforeEach(async () => {
+  await site.page();
+});
+
+const button = (name: string) => page.getByRole("button", { name, exact: true });
+const labels = () => page.locator(".remedy p > b").allInnerTexts();
+const mainButtons = () => page.locator("button.primary:visible").allInnerTexts();
+
+function compare(old: object, now: object, rules: object = {}) {
+  return shown.compare(JSON.stringify(old), JSON.stringify(now), JSON.stringify({ "*": rules }), null);
+}
+
+describe("a conditional equivalence", () => {
+  const compareTopics = () =>
+    compare(
+      { name: "orders", cleanup_policy: "COMPACT", partitions: "3", retention_ms: "86400000" },
+      { name: "orders", cleanup_policy: "compact", partitions: 3, retention_ms: 86400000 },
+      { cleanup_policy: "immutable" },
+    );
+
+  test("follows the undo, which has the main button", async () => {
+    await compareTopics();
+
+    expect(await labels()).toEqual(["If unintended:", "If equivalent:"]);
+    expect(await page.locator(".remedy-line").last().locator("li").allInnerTexts()).toMatchSnapshot();
+    expect(await mainButtons()).toEqual(["Try the edits"]);
+    expect(await shown.actions()).toEqual(["replace"]);
+  });
+
+  test("has no main button, even if no edit avoids the replacement", async () => {
+    await compare({ network: "vpc-1" }, { network: { id: "vpc-1" } }, { network: "immutable" });
+
+    expect(await labels()).toEqual(["If equivalent:", "If intended:"]);
+    expect(await button("Treat as equivalent").count()).toBe(1);
+    expect(await mainButtons()).toEqual([]);
+  });
+
+  test("reaches the verdict and the generated code only once it is confirmed", async () => {
+    await compareTopics();
+    await shown.openModule("python");
+    expect(await shown.exportedText()).not.toContain("case_insensitive");
+    await page.keyboard.press("Escape");
+
+    await shown.after(() => button("Treat as equivalent").click());
+    expect(await shown.actions()).toEqual(["replace", "no-op"]);
+
+    await shown.openExport("rules");
+    await page.getByRole("checkbox", { name: /suggestions/ }).check();
+    await expect
+      .poll(async () => JSON.parse(await shown.exportedText())["*"])
+      .toEqual({
+        cleanup_policy: ["immutable", "case-insensitive"],
+        partitions: "integer",
+        retention_ms: "integer",
+      });
+  });
+});
+
+describe("the assumption behind an update", () => {
+  const ASSUMED = "assumed to be mutable.";
+  const compareDisks = (rules: object) =>
+    compare({ block: "4096", zone: "west-b" }, { block: 4096, zone: "west-c" }, rules);
+
+  test.each([
+    [{ block: "immutable" }, true],
+    [{ block: "immutable", zone: "mutable" }, false],
+  ])("under %j, the page and its export agree", async (rules, isAssumed) => {
+    await compareDisks(rules);
+    const explanation = await page.locator(".verdict .explanation").innerText();
+    await shown.openExport("markdown");
+
+    expect([explanation, await shown.exportedText()].map((text) => text.includes(ASSUMED))).toEqual([
+      isAssumed,
+      isAssumed,
+    ]);
+  });
+
+  test.each(["masked", "types"])("a %s link states it, and so does its export", async (mode) => {
+    await compareDisks({ block: "immutable" });
+    await button("Share").click();
+    await page.locator(`#share input[aria-describedby=mode-${mode}]`).check();
+    const link = await page.locator("#share").getByRole("textbox", { name: "Link" }).inputValue();
+
+    const opened = await site.page(await site.context());
+    await opened.page.goto("about:blank");
+    await opened.page.goto(link);
+    expect(await opened.page.locator(".verdict .explanation").innerText()).toContain(ASSUMED);
+    await opened.openExport("markdown");
+    expect(await opened.exportedText()).toContain(ASSUMED);
+  });
+});
+
+test("rows have no mutability menu until the inferred type is dismissed", async () => {
+  await shown.set({ infersType: true });
+  await compare(
+    { Attributes: { DisplayName: "Alerts", FifoTopic: "true", ContentBasedDeduplication: "false" } },
+    { TopicName: "alerts.fifo", DisplayName: "Alerts", FifoTopic: true, ContentBasedDeduplication: true },
+  );
+  expect(await page.locator("select.mutability").count()).toBe(0);
+
+  await shown.after(() => page.getByRole("button", { name: /^Dismiss/ }).click());
+  expect(await shown.mutability("TopicName").count()).toBe(1);
+});
+
+test("a rejected key is the first row", async () => {
+  const deployment = (app: string, replicas: unknown) => ({
+    apiVersion: "apps/v1",
+    kind: "Deployment",
+    metadata: { name: "web" },
+    spec: { selector: { matchLabels: { app } }, paused: false, replicas },
+  });
+  await compare(deployment("web", 3), deployment("site", "3"));
+
+  expect(await shown.attributes("tbody.row", "data-path")).toEqual([
+    "spec.replicas",
+    "spec.selector.matchLabels.app",
+  ]);
+});
