@@ -1,8 +1,9 @@
 // Fixtures recorded with earlier releases, and the packed package to run them against. Never regenerate the fixtures.
 
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { packed } from "../support/packed.js";
 import { type CliResult, runCliIn } from "../support/run-cli.js";
 
@@ -29,6 +30,13 @@ export const TOPIC = "--type topic --rules rules.json";
 /** Runs the command line in fixtures/input. */
 export const cli = (args: string, input: string | Uint8Array = ""): CliResult =>
   runCliIn(join(FIXTURES, "input"), args.split(" "), { input });
+
+/** Imports the packed `whyreplace/diff`. Vitest would resolve a direct import to the sources. */
+export function loadDiff(): Promise<typeof import("whyreplace/diff")> {
+  const entry = join(PROJECT, "node_modules", "diff-entry.mjs");
+  writeFileSync(entry, 'export * from "whyreplace/diff";\n');
+  return import(/* @vite-ignore */ pathToFileURL(entry).href);
+}
 
 /** The current names of each kind that a release's `surface.json` records. */
 export const publicNames = (): [string, string[]][] =>

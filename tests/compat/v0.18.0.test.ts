@@ -4,13 +4,12 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { describe, expect, test } from "vitest";
 import type { DiffOptions, TypeMismatch } from "whyreplace/diff";
 import { facts } from "whyreplace/provider-facts";
 import { toolPath } from "../../scripts/process.mjs";
 import { COMMON_REPORTS, currentReport, type StoredReport, testStoredRelease } from "./stored-release.js";
-import { api, cli, fixture, missingNames, PROJECT, require } from "./support.js";
+import { api, cli, fixture, loadDiff, missingNames, PROJECT, require } from "./support.js";
 
 const stored = (file: string) => fixture(`0.18.0/${file}`);
 const reviewed = (file: string) => api.review(stored(file), { facts });
@@ -96,13 +95,6 @@ test.each([...COMMON_REPORTS, ...REPORTS])("the %s report exits with code 0", (_
 });
 
 // whyreplace/diff
-
-/** Imports the packed module. Vitest would resolve a direct import to the sources. */
-function loadDiff(): Promise<typeof import("whyreplace/diff")> {
-  const entry = join(PROJECT, "node_modules", "diff-entry.mjs");
-  writeFileSync(entry, 'export * from "whyreplace/diff";\n');
-  return import(/* @vite-ignore */ pathToFileURL(entry).href);
-}
 
 const diffModule = await loadDiff();
 const { diff, unknown } = diffModule;
