@@ -151,7 +151,7 @@ function clippyXtask() {
 }
 
 function rustTests(...filters) {
-  run("cargo", ["test", "--locked", "--lib", "--", ...filters], { env: WITH_CLIPPY });
+  run("cargo", ["test", "--locked", "--lib", "--tests", "--", ...filters], { env: WITH_CLIPPY });
 }
 
 /** Compiles and lints the core without its tests, and the fuzz targets. xtask has no tests. */

@@ -12,6 +12,7 @@ const USES_SNAPSHOTS = /\.to\w+Snapshot\(|\/rule-cases\.js"/;
 await runAsScript(import.meta.url, () => {
   const env = { UPDATE: "1" };
   run("cargo", ["test", "--locked", "--lib", "--", "typescript", "core_tests::generated"], { env });
+  run("cargo", ["test", "--locked", "--test", "decision", "--", "errors::"], { env });
 
   // This also updates the declarations of the bindings.
   buildIncrementally({ page: true });

@@ -2,7 +2,7 @@
 //!
 //! A *canonical* normalizer maps one value to its canonical form and is idempotent. A *relation* compares two
 //! values. No normalizer ignores an extra letter or digit inside a value, except those listed in
-//! `tests/core/words.rs`.
+//! `crates/resource-diff/tests/normalizer_laws.rs`.
 
 mod absence;
 mod documents;

@@ -12,8 +12,6 @@ mod refusals;
 mod result;
 mod rule_set;
 mod samples;
-#[cfg(test)]
-mod tests;
 mod type_mismatches;
 
 pub use decision::{DiffOptions, diff};

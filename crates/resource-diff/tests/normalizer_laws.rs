@@ -3,18 +3,22 @@
 //! The values are the catalog's examples, `tests/vectors/normalizers.json`, random edits of them and arbitrary strings. No value
 //! may cause a panic.
 
+use json_diff::diff::{DocumentRefs, ListMode, find};
 use json_diff::json::{Limits, NodeId, NodeKind};
+use json_diff::kinds::Dialect;
 use json_diff::pulumi_value;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::TestRunner;
+use resource_diff::normalize::{self, NormalValue};
+use resource_diff::rules::{Arguments, CATALOGUE, EqualityWord, Term, Word};
+use resource_diff::{DiffAction, DiffOptions, OldIs, RuleSet, diff};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::{env, fs};
-use whyreplace::Comparison;
-use whyreplace::internals::{self, Arguments, CATALOGUE, EqualityWord, NormalValue, Term, Word};
-use whyreplace::schema::{Action, Options};
+
+const VECTORS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/vectors/normalizers.json");
 
 /// Arguments and combinations that neither the catalog nor a vector covers.
 const MORE_SPELLINGS: &[&[&str]] = &[
@@ -50,7 +54,7 @@ struct Pair {
 /// The keywords of a rule, and pairs of values that exercise them.
 struct Spelling {
     rule: Value,
-    rules: Vec<u8>,
+    rules: RuleSet,
     terms: Vec<Term>,
     pairs: Vec<[Property; 2]>,
 }
@@ -78,24 +82,23 @@ impl Spelling {
     }
 }
 
-fn are_equal(rules: &[u8], old: &Property, new: &Property) -> bool {
-    action(&compared(rules, &document(old), &document(new))) == Action::NoOp
+fn are_equal(rules: &RuleSet, old: &Property, new: &Property) -> bool {
+    action(rules, &document(old), &document(new)) == DiffAction::NoOp
 }
 
-fn compared(rules: &[u8], old: &str, new: &str) -> Comparison {
-    let [rules, old, new] = [rules, old.as_bytes(), new.as_bytes()].map(<[u8]>::to_vec);
-    whyreplace::compare(old, new, Some(rules), Options::default())
+fn action(rules: &RuleSet, old: &str, new: &str) -> DiffAction {
+    diff(old, new, rules, DiffOptions { resource_type: None, old_is: OldIs::Inputs }).unwrap().action
 }
 
 /// A rule set that applies a rule to the property `p`, or to the members of it that the rule names.
-fn rule_set(rule: &Value) -> Vec<u8> {
+fn rule_set(rule: &Value) -> RuleSet {
     let patterns: Map<String, Value> = match rule {
         Value::Object(members) => {
             members.iter().map(|(member, words)| (format!("p{member}"), words.clone())).collect()
         }
         words => [("p".to_owned(), words.clone())].into_iter().collect(),
     };
-    json!({ "*": patterns }).to_string().into_bytes()
+    RuleSet::parse(json!({ "*": patterns }).to_string()).unwrap()
 }
 
 /// The keywords of a rule, including those for its members.
@@ -112,10 +115,6 @@ fn document(value: &Property) -> String {
     value.as_ref().map_or_else(|| "{}".to_owned(), |value| format!("{{\"p\":{value}}}"))
 }
 
-fn action(comparison: &Comparison) -> Action {
-    comparison.report().resources[0].verdict.action
-}
-
 /// The pairs of the catalogue and of the vectors.
 fn known_pairs() -> Vec<Pair> {
     let property = |text: &str| (!text.is_empty()).then(|| serde_json::from_str(text).unwrap());
@@ -127,8 +126,7 @@ fn known_pairs() -> Vec<Pair> {
             is_equal,
         })
     });
-    let vectors: Vec<Value> =
-        serde_json::from_slice(&fs::read("tests/vectors/normalizers.json").unwrap()).unwrap();
+    let vectors: Vec<Value> = serde_json::from_slice(&fs::read(VECTORS).unwrap()).unwrap();
     let of_vectors = vectors.into_iter().map(|vector| Pair {
         values: ["old", "new"].map(|side| Some(vector[side].clone())),
         is_equal: vector["equal"] == true,
@@ -331,15 +329,20 @@ fn in_escapes(value: &Value) -> String {
     }
 }
 
+/// Whether two documents differ before any rule applies. A report lists that even if a rule resolves it.
+fn differ(texts: [String; 2]) -> bool {
+    let [old, new] = texts.map(|text| pulumi_value::read(text.into_bytes(), Limits::default()).unwrap());
+    let (found, _) = find(DocumentRefs { old: &old, new: &new }, Dialect::Json, ListMode::Positions);
+    !found.sites.is_empty()
+}
+
 #[test]
 fn a_value_is_equal_to_itself() {
     check(|spelling, values| {
         values.iter().flatten().find_map(|value| {
             let [old, new] = [value.to_string(), in_escapes(value)].map(|text| format!("{{\"p\":{text}}}"));
-            let comparison = compared(&spelling.rules, &old, &new);
-            let findings = comparison.findings(0);
-            let is_same = findings.is_empty() && action(&comparison) == Action::NoOp;
-            (!is_same).then(|| format!("{value} differs from itself: {findings:?}"))
+            let is_same = action(&spelling.rules, &old, &new) == DiffAction::NoOp && !differ([old, new]);
+            (!is_same).then(|| format!("{value} differs from itself"))
         })
     });
 }
@@ -385,8 +388,8 @@ fn a_keyword_treats_set_elements_like_values() {
 
 /// Normalizes a value once and twice. Returns nothing if the keywords do not apply to it.
 fn forms(terms: &[Term], value: &Property) -> Option<[String; 2]> {
-    let once = internals::canonical(terms, lifted(value)).ok()?;
-    let twice = internals::canonical(terms, once.clone()).ok()?;
+    let once = normalize::canonical(terms, lifted(value)).ok()?;
+    let twice = normalize::canonical(terms, once.clone()).ok()?;
     Some([once, twice].map(|form| match form {
         NormalValue::Container(document, node) => document.raw(node).to_owned(),
         other => format!("{other:?}"),

@@ -1,0 +1,46 @@
+//! The keywords `unique` and `stable`.
+
+#[test]
+fn unique_deletes_first_only_if_that_property_forces_the_replacement() {
+    table! {
+        rules {"name": ["immutable", "unique"], "zone": "immutable", "label": "unique"}
+        {"name": "a"},           {"name": "b"}           => Replace, {"deleteBeforeReplace": true};
+        {"name": {"id": "a"}},   {"name": {"id": "b"}}   => Replace, {"deleteBeforeReplace": true};
+        {"name": 1, "zone": 1},  {"name": 2, "zone": 2}  => Replace, {"deleteBeforeReplace": true};
+        {"name": 1, "zone": 1},  {"name": 1, "zone": 2}  => Replace, {"deleteBeforeReplace": false};
+        {"label": 1, "zone": 1}, {"label": 2, "zone": 2} => Replace, {"deleteBeforeReplace": false};
+        {"label": 1},            {"label": 2}            => Update,  {"deleteBeforeReplace": false};
+        {"name": "a"},           {"name": UNKNOWN}       => NoOpOrReplace, {"deleteBeforeReplace": true};
+    }
+}
+
+#[test]
+fn stables_are_the_stable_keys_that_do_not_change() {
+    table! {
+        rules {"name": "stable", "arn": "stable"}
+        {"name": 1, "arn": 1, "a": 1}, {"name": 1, "arn": 1, "a": 2} => Update, {"stables": ["arn", "name"]};
+        {"name": 1, "arn": 1},         {"name": 2, "arn": 1}         => Update, {"stables": ["arn"]};
+        {"name": 1},                   {}                            => Update, {"stables": []};
+        {},                            {"name": 1}                   => Update, {"stables": []};
+
+        rules {"arn": "stable"} for State
+        {"arn": 1, "url": 1}, {} => NoOp, {"stables": ["arn"]};
+
+        rules {"*": "stable"}
+        {"a": 1, "b": 1}, {"a": 1, "b": 2} => Update, {"stables": ["a"]};
+    }
+}
+
+#[test]
+fn a_computed_stable_key_is_listed_although_neither_document_has_it() {
+    table! {
+        rules {"id": ["computed", "stable"]}
+        {},        {}        => NoOp,   {"stables": ["id"]};
+        {"id": 1}, {}        => NoOp,   {"stables": ["id"]};
+        {},        {"id": 1} => Update, {"stables": []};
+        {"id": 1}, {"id": 2} => Update, {"stables": []};
+
+        rules {"name": "stable", "url": "computed", "spec.id": ["computed", "stable"]}
+        {}, {} => NoOp, {"stables": []};
+    }
+}

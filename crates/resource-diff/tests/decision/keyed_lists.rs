@@ -1,0 +1,111 @@
+//! The keyword `keyed`.
+
+#[test]
+fn elements_are_matched_by_key() {
+    table! {
+        rules {"a": "keyed(k)", "a[*].v": "immutable"}
+        {"a": [{"k": 1, "v": 1}, {"k": 2, "v": 2}]}, {"a": [{"k": 2, "v": 2}, {"k": 1, "v": 1}]} => NoOp;
+        {"a": [{"k": 1, "v": 1}, {"k": 2, "v": 2}]}, {"a": [{"k": 2, "v": 1}, {"k": 1, "v": 2}]} => Replace;
+        {"a": [{"k": 1, "v": 1}, {"k": 2, "t": 1}]}, {"a": [{"k": 2, "t": 2}, {"k": 1, "v": 1}]} => Update;
+        {"a": [{"k": 1, "v": 1}]},                   {"a": [{"k": 2}, {"k": 1, "v": 1}]}         => Update;
+        {"a": [{"k": 1, "v": 1}]},                   {"a": [{"k": 2, "v": 1}, {"k": 1, "v": 1}]} => Replace;
+        {"a": [{"k": 1}, {"k": 2, "v": 1}]},         {"a": [{"k": 2, "v": 1}]}                   => Update;
+        {"a": [{"k": 1}, {"k": 2, "v": 1}]},         {"a": [{"k": 1}]}                           => Replace;
+    }
+}
+
+#[test]
+fn several_keys_identify_an_element_together() {
+    table! {
+        rules {"a": "keyed(port, via)"}
+        {"a": [{"port": 53, "via": "tcp"}, {"port": 53, "via": "udp"}]},
+        {"a": [{"port": 53, "via": "udp"}, {"port": 53, "via": "tcp"}]} => NoOp;
+
+        rules {"a": "keyed(user, group)"}
+        {"a": [{"user": "x"}, {"group": "x"}]}, {"a": [{"group": "x"}, {"user": "x"}]} => NoOp;
+    }
+}
+
+#[test]
+fn keys_are_compared_under_their_normalizers() {
+    table! {
+        rules {"a": "keyed(k)", "a[*].k": "case-insensitive"}
+        {"a": [{"k": "x"}, {"k": "y"}]}, {"a": [{"k": "Y"}, {"k": "X"}]} => NoOp;
+
+        rules {"a": "keyed(k)"}
+        {"a": [{"k": "x"}, {"k": "y"}]}, {"a": [{"k": "Y"}, {"k": "X"}]} => Update;
+    }
+}
+
+#[test]
+fn exchanging_an_element_costs_as_much_as_editing_it() {
+    table! {
+        rules {"a": "keyed(k)", "a[*].v": "immutable"}
+        {"a": [{"k": "x", "v": 1}]}, {"a": [{"k": "y", "v": 1}]}       => Update;
+        {"a": [{"k": "x", "v": 1}]}, {"a": [{"k": "y", "v": 2}]}       => Replace;
+        {"a": [{"k": "x", "v": 1}]}, {"a": [{"k": "y", "v": UNKNOWN}]} => UpdateOrReplace;
+
+        rules {"a": "keyed(k)", "a[*].v": ["integer", "immutable"]}
+        {"a": [{"k": "x", "v": "1"}]}, {"a": [{"k": "y", "v": 1}]} => Update;
+
+        rules {"a": "keyed(k)", "a[*].k": "ignore"}
+        {"a": [{"k": "x", "v": 1}]}, {"a": [{"k": "y", "v": 1}]} => NoOp;
+        {"a": [{"k": "x", "v": 1}]}, {"a": [{"k": "y", "v": 2}]} => Update;
+    }
+}
+
+#[test]
+fn a_selector_applies_to_one_element() {
+    table! {
+        rules {"env": "keyed(name)", "env[name=\"PORT\"].value": "immutable"}
+        {"env": [{"name": "PORT", "value": 1}]}, {"env": [{"name": "PORT", "value": 2}]} => Replace;
+        {"env": [{"name": "HOST", "value": 1}]}, {"env": [{"name": "HOST", "value": 2}]} => Update;
+        {"env": []},                             {"env": [{"name": "PORT", "value": 1}]} => Replace;
+        {"env": [{"name": "PORT", "value": 1}]}, {"env": []}                             => Replace;
+
+        // Ignoring one element says nothing about the one that takes its place.
+        rules {"a": "keyed(k)", "a[k=1]": "ignore"}
+        {"a": [{"k": 1}, {"k": 2}]}, {"a": [{"k": 2}]} => NoOp;
+        {"a": [{"k": 1}]},           {"a": [{"k": 2}]} => Update;
+        {"a": [{"k": 2}]},           {"a": [{"k": 1}]} => Update;
+
+        rules {"a": "keyed(k)", "a[k=1]": "ignore", "a[k=2]": "ignore"}
+        {"a": [{"k": 1}]}, {"a": [{"k": 2}]} => NoOp;
+    }
+}
+
+#[test]
+fn a_rule_with_an_index_does_not_apply() {
+    table! {
+        rules {"a": "keyed(k)", "a[0].v": "ignore"}
+        {"a": [{"k": "x", "v": 1}]}, {"a": [{"k": "x", "v": 2}]} => Update;
+    }
+}
+
+#[test]
+fn a_list_with_a_repeated_key_is_compared_by_position() {
+    table! {
+        rules {"a": "keyed(k)"}
+        {"a": [{"k": 1, "v": 1}, {"k": 1, "v": 2}]}, {"a": [{"k": 1, "v": 2}, {"k": 1, "v": 1}]} => Update;
+
+        rules {"a": "keyed(k)", "a[*].k": "ignore", "a[*].v": "integer"}
+        {"a": [{"k": 1, "v": "1"}, {"k": 1, "v": 2}, {"k": 2, "v": 3}]},
+        {"a": [{"k": 2, "v": 1},   {"k": 3, "v": 2}, {"k": 4, "v": 3}]} => NoOp;
+        {"a": [{"k": 2, "v": "1"}, {"k": 3, "v": 2}, {"k": 4, "v": 3}]},
+        {"a": [{"k": 1, "v": 1},   {"k": 1, "v": 2}, {"k": 2, "v": 3}]} => NoOp;
+    }
+}
+
+#[test]
+fn an_element_without_a_known_key_is_compared_with_the_one_in_its_place() {
+    table! {
+        rules {"a": "keyed(k)"}
+        {"a": [{"k": 1}, {"k": 2}]},         {"a": [{"k": 2}, {"k": UNKNOWN}]}       => NoOpOrUpdate;
+        {"a": [{"k": 1}, {"k": 2}]},         {"a": [{"k": 2}, UNKNOWN]}              => NoOpOrUpdate;
+        {"a": [{"k": 1, "v": 1}]},           {"a": [{"k": UNKNOWN, "v": 2}]}         => Update;
+        {"a": [{"k": 1, "v": UNKNOWN}]},     {"a": [{"k": 1, "v": UNKNOWN}]}         => NoOpOrUpdate;
+        {"a": [{"k": {ENCRYPTED: "x"}}]},    {"a": [{"k": 1}]}                       => NoOpOrUpdate;
+        {"a": [{"k": 1}, {"k": 2}]},         {"a": [{"k": 2}, {SECRET: {"k": 1}}]}   => NoOp;
+        {"a": [{"k": 1}, {"v": 1}, "x"]},    {"a": [{"v": 1}, {"k": 1}, "x"]}        => NoOp;
+    }
+}

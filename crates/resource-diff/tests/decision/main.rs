@@ -1,0 +1,27 @@
+//! The specification of `diff`, as tables of rules, documents and results. `table.rs` explains the notation.
+//!
+//! Take each expectation from `docs/rules.md` or `docs/api.md`, and not from the code's output.
+
+#[macro_use]
+mod table;
+
+mod costs;
+mod embedded;
+mod errors;
+mod flags;
+mod keyed_lists;
+mod laws;
+mod misspelled_costs;
+mod mistaken_rules;
+mod normalizers;
+mod paths;
+mod refusals;
+mod result;
+mod samples;
+mod scopes;
+mod secrets;
+mod sets;
+mod stored_pairs;
+mod type_mismatches;
+mod unknowns;
+mod values;

@@ -1,0 +1,126 @@
+//! How normalizers apply. `stored_pairs.rs` runs the equal and unequal values of each one.
+
+#[test]
+fn a_normalizer_applies_only_at_its_own_path() {
+    table! {
+        rules {"a": "integer"}
+        {"a": "1"},        {"a": 1}        => NoOp;
+        {"b": "1"},        {"b": 1}        => Update;
+        {"a": {"b": "1"}}, {"a": {"b": 1}} => Update;
+        {"a": ["1"]},      {"a": [1]}      => Update;
+        {"a": "1"},        {}              => Update;
+    }
+}
+
+#[test]
+fn normalizers_run_from_left_to_right() {
+    table! {
+        rules {"a": ["trim", "integer"], "b": ["integer", "trim"]}
+        {"a": " 1"}, {"a": 1} => NoOp;
+        {"b": " 1"}, {"b": 1} => Update;
+
+        rules {"a": ["empty-is-missing", "default(30)"]}
+        {"a": ""}, {"a": 30} => NoOp;
+    }
+}
+
+#[test]
+fn default_stands_in_for_missing_and_null() {
+    table! {
+        rules {"a": "default(30)"}
+        {},          {"a": 30} => NoOp;
+        {"a": 30},   {}        => NoOp;
+        {"a": null}, {"a": 30} => NoOp;
+        {"a": null}, {}        => NoOp;
+        {},          {"a": 60} => Update;
+        {"a": ""},   {"a": 30} => Update;
+    }
+}
+
+#[test]
+fn null_and_empty_values_can_equal_a_missing_one() {
+    table! {
+        rules {"a": "null-is-missing"}
+        {"a": null}, {}          => NoOp;
+        {},          {"a": null} => NoOp;
+        {"a": null}, {"a": ""}   => Update;
+
+        rules {"a": "empty-is-missing"}
+        {"a": ""},  {}        => NoOp;
+        {},         {"a": []} => NoOp;
+        {"a": {}},  {}        => NoOp;
+        {"a": []},  {"a": {}} => Update;
+        {"a": 0},   {}        => Update;
+        {"a": [1]}, {}        => Update;
+
+        rules {"a": "default-block"}
+        {"a": [{"enabled": false, "name": ""}]}, {"a": []} => NoOp;
+        {"a": [{"enabled": true}]},              {"a": []} => Update;
+    }
+}
+
+#[test]
+fn an_added_or_removed_element_is_never_a_missing_value() {
+    table! {
+        rules {"a[*]": "default(30)"}
+        {"a": []},     {"a": [30]} => Update;
+        {"a": [30]},   {"a": []}   => Update;
+        {"a": [null]}, {"a": [30]} => NoOp;
+    }
+}
+
+#[test]
+fn one_or_many_treats_a_value_as_its_one_element_list() {
+    table! {
+        rules {"a": "one-or-many"}
+        {"a": "x"},      {"a": ["x"]}      => NoOp;
+        {"a": ["x"]},    {"a": "x"}        => NoOp;
+        {"a": {"k": 1}}, {"a": [{"k": 1}]} => NoOp;
+        {"a": "x"},      {"a": ["y"]}      => Update;
+        {"a": "x"},      {"a": ["x", "x"]} => Update;
+        {"a": "x"},      {"a": []}         => Update;
+        {"a": ""},       {"a": [""]}       => Update;
+        {"a": {}},       {"a": [{}]}       => Update;
+
+        rules {"a": "set"}
+        {"a": "x"},      {"a": ["x"]}      => Update;
+        {"a": {"k": 1}}, {"a": [{"k": 1}]} => Update;
+
+        rules {"a": "one-or-many", "a[*].size": "integer", "a[*].zone": "immutable"}
+        {"a": {"size": "1"}},         {"a": [{"size": 1}]}           => NoOp;
+        {"a": {"zone": 1, "tag": 1}}, {"a": [{"zone": 1, "tag": 2}]} => Update;
+        {"a": {"zone": 1}},           {"a": [{"zone": 2}]}           => Replace;
+        {},                           {"a": {"zone": 1}}             => Replace;
+    }
+}
+
+#[test]
+fn keys_case_insensitive_pairs_keys_and_compares_their_values() {
+    table! {
+        rules {"tags": "keys-case-insensitive"}
+        {"tags": {"Env": "a", "B": 1}}, {"tags": {"b": 1, "ENV": "a"}}   => NoOp;
+        {"tags": {"Env": "a"}},         {"tags": {"ENV": "A"}}           => Update;
+        {"tags": {"Env": "a"}},         {"tags": {"ENV": "a", "b": 1}}   => Update;
+        {"tags": {"Env": "a", "b": 1}}, {"tags": {"ENV": "a"}}           => Update;
+        {"tags": {"Env": null}},        {"tags": {}}                     => Update;
+        {"tags": {"a": 1, "a": 2}},     {"tags": {"A": 2}}               => NoOp;
+        // Keys of one map that differ only in case remain distinct.
+        {"tags": {"a": 1, "A": 2, "b": 1}}, {"tags": {"A": 2, "a": 1, "B": 1}} => NoOp;
+        {"tags": {"a": 1, "A": 2}},         {"tags": {"a": 2, "A": 1}}         => Update;
+
+        rules {"tags": "keys-case-insensitive", "tags.Zone": "immutable"}
+        {"tags": {"Zone": 1}}, {"tags": {"zone": 2}} => Replace;
+        {"tags": {"zone": 1}}, {"tags": {"Zone": 2}} => Replace;
+    }
+}
+
+#[test]
+fn ref_compares_an_object_by_its_id() {
+    table! {
+        rules {"net": ["ref", "immutable"], "tunnel": "ref(tunnelId)"}
+        {"net": "n-1"},                    {"net": {"id": "n-1", "name": "a"}} => NoOp;
+        {"net": {"id": "n-1", "name": 1}}, {"net": {"id": "n-1", "name": 2}}   => NoOp;
+        {"net": "n-1"},                    {"net": {"id": "n-2"}}              => Replace;
+        {"tunnel": "t-1"},                 {"tunnel": {"tunnelId": "t-1"}}     => NoOp;
+    }
+}

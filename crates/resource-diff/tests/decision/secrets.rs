@@ -1,0 +1,76 @@
+//! Values in Pulumi's secret wrapper.
+
+#[test]
+fn a_secret_is_compared_by_its_content() {
+    table! {
+        rules {}
+        {"a": {SECRET: "x"}},           {"a": "x"}                    => NoOp;
+        {"a": "x"},                     {"a": {SECRET_JSON: "\"x\""}} => NoOp;
+        {"a": {SECRET: {SECRET: "x"}}}, {"a": "x"}                    => NoOp;
+        {"a": {SECRET: "x"}},           {"a": {SECRET: "y"}}          => Update;
+        {"a": {SECRET: {"b": [1]}}},    {"a": {"b": [1.0]}}           => NoOp;
+        {"a": {SECRET: [1]}},           {"a": [1]}                    => NoOp;
+        {"a": {SECRET: {"b": 1}}},      {"a": {"b": 2}}               => Update;
+        {"a": {SECRET: {"b": 1}}},      {"a": {}}                     => Update;
+        {"a": {SECRET: {}}},            {"a": {"b": 1}}               => Update;
+        {"a": {SECRET: {}}},            {"a": []}                     => Update;
+        {"a": {SECRET: [1, 2]}},        {"a": [1, UNKNOWN]}           => NoOpOrUpdate;
+        {"a": {SECRET: [1, 2]}},        {"a": [UNKNOWN, 3]}           => Update;
+        // Only reports of other tools use this string as a mask.
+        {"a": "[secret]"},              {"a": "[secret]"}             => NoOp;
+    }
+}
+
+#[test]
+fn rules_apply_to_the_content() {
+    table! {
+        rules {"a": ["integer", "increase-only"]}
+        {"a": {SECRET: "1"}},      {"a": 1}           => NoOp;
+        {"a": {SECRET_JSON: "1"}}, {"a": "1"}         => NoOp;
+        {"a": {SECRET: 1}},        {"a": {SECRET: 2}} => Update;
+        {"a": {SECRET: 2}},        {"a": {SECRET: 1}} => Replace;
+
+        rules {"a": "set"}
+        {"a": {SECRET: [1, 2]}}, {"a": {SECRET: [2, 1]}} => NoOp;
+        {"a": [1, 2]},           {"a": {SECRET: [2, 3]}} => Update;
+        {"a": {SECRET: [1, 2]}}, {"a": [2, UNKNOWN]}     => NoOpOrUpdate;
+
+        rules {"a": "allow-extra"}
+        {"a": {SECRET: {"x": 1, "y": 1}}}, {"a": {"x": 1}} => NoOp;
+
+        rules {"a.port": "integer", "a.token": "ignore", "a.user": "immutable"}
+        {"a": {SECRET: {"port": "1"}}}, {"a": {"port": 1}}                    => NoOp;
+        {"a": {"token": 1}},            {"a": {SECRET: {"token": 2}}}         => NoOp;
+        {"a": {SECRET: {"user": 1}}},   {"a": {SECRET: {"user": 2}}}          => Replace;
+        {"a": {SECRET: {"tag": 1}}},    {"a": {SECRET: {"tag": 2}}}           => Update;
+        {},                             {"a": {SECRET: {"user": 1}}}          => Replace;
+        {},                             {"a": {SECRET_JSON: "{\"user\": 1}"}} => Replace;
+        {"a": {SECRET: {"user": 1}}},   {"a": "none"}                         => Replace;
+    }
+}
+
+#[test]
+fn a_secret_object_is_refused_if_its_content_would_give_another_action() {
+    table! {
+        rules {"login.user": "immutable"}
+        {"login": {SECRET: {"user": 1, "password": 1}}}, {"login": {SECRET: {"user": 1, "password": 2}}}
+            => Refused("rule-inside-secret"), {"quotes": ["login"]};
+        {"login": {SECRET: {"user": 1, "password": 1}}}, {"login": {"user": 1, "password": 2}}
+            => Refused("rule-inside-secret");
+        {"login": {"user": 1, "password": 1}}, {"login": {SECRET: {"user": 1, "password": 2}}}
+            => Refused("rule-inside-secret");
+        {"login": {"user": 1, "password": {SECRET: 1}}}, {"login": {"user": 1, "password": {SECRET: 2}}}
+            => Update;
+
+        rules {"login": "ignore", "login.user": "optional"}
+        {"login": {SECRET: {"user": 1}}}, {"login": {SECRET: {"user": 2}}} => Refused("rule-inside-secret");
+
+        rules {"login": "json", "login.user": "immutable"}
+        {"login": {SECRET: "{\"user\": 1}"}}, {"login": {SECRET: "{\"user\": 2}"}}
+            => Refused("rule-inside-secret");
+
+        // Pulumi's own keys stay ignored.
+        rules {"*.user": "immutable"}
+        {"__internal": {SECRET: {"user": 1}}}, {"__internal": {SECRET: {"user": 2}}} => NoOp;
+    }
+}
