@@ -50,6 +50,6 @@ export default defineConfig({
     server: { deps: { external: [/\/dist\/(?:js|package)\//] } },
     testTimeout: TEST_TIMEOUT_MS,
     hookTimeout: TEST_TIMEOUT_MS,
-    expect: { poll: { timeout: WAIT_TIMEOUT_MS } },
+    expect: { requireAssertions: true, poll: { timeout: WAIT_TIMEOUT_MS } },
   },
 });

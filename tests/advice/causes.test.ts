@@ -48,7 +48,9 @@ const adviceIn = ({ causes, resources }: Plan): string =>
     .map(({ text, cost }) => `${text} ${cost}`)
     .join("\n");
 
-test.each(SCENARIOS)("the advice that Terraform confirmed for $name", ({ name, advice, never }) => {
+const ADVISED = SCENARIOS.filter(({ advice, never }) => advice || never);
+
+test.each(ADVISED)("the advice that Terraform confirmed for $name", ({ name, advice, never }) => {
   const text = adviceIn(recordedEdit(name));
   if (advice) expect(text).toMatch(advice);
   if (never) expect(text).not.toMatch(never);

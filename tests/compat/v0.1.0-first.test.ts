@@ -1,9 +1,9 @@
 // Programs written against release 0.1.0-first.
 
-import { deepStrictEqual as is, ok, throws } from "node:assert";
 import { pathToFileURL } from "node:url";
-import { test } from "vitest";
+import { expect, test } from "vitest";
 import type { PlainPlan } from "whyreplace";
+import { is, ok } from "./assertions.js";
 import { api, cli, input, now, old, plan, require, state, TOPIC, topic } from "./support.js";
 
 const { compare, review } = api;
@@ -74,7 +74,7 @@ test("diagnostic document answer", () =>
   is(compare(old, now, { answer: "{" }).diagnostics[0]?.document, "answer"));
 
 test("documented conflict: review with the options of compare", () =>
-  throws(() => review(plan, topic), TypeError));
+  expect(() => review(plan, topic)).toThrow(TypeError));
 
 test("documented conflict: compare of two stack exports", () =>
   is(compare(input("export-old.json"), input("export-new.json")).format, "refused"));
@@ -106,9 +106,11 @@ test("plan: summary.omitted and identical", () =>
 test("cli: --olds", () => is(cli(`state.json new.json ${TOPIC} --olds state --fail-on any`).status, 0));
 
 test("init with a file URL", () =>
-  require("whyreplace").init(pathToFileURL(require.resolve("whyreplace/whyreplace.wasm"))));
+  expect(
+    require("whyreplace").init(pathToFileURL(require.resolve("whyreplace/whyreplace.wasm"))),
+  ).resolves.toBeUndefined());
 
 test("an alias that contradicts the current name is rejected", () => {
-  throws(() => compare(old, now, { olds: "state", oldIs: "inputs" }), TypeError);
+  expect(() => compare(old, now, { olds: "state", oldIs: "inputs" })).toThrow(TypeError);
   is(cli("old.json new.json --olds state --old-is inputs").status, 2);
 });

@@ -1,7 +1,7 @@
 // Programs written against release 0.1.0-second.
 
-import { deepStrictEqual as is, ok } from "node:assert";
 import { test } from "vitest";
+import { is, ok } from "./assertions.js";
 import { api, cli, input, now, old, plan, require, state, TOPIC, topic } from "./support.js";
 
 const { compare, review } = api;
@@ -16,7 +16,7 @@ test("README: compare", () => {
 test("require without init", () =>
   is(require("whyreplace").compare({ a: 1 }, { a: 2 }).verdict.action, "update"));
 
-test("subpath ./element on a server", () => import("whyreplace/element"));
+test("subpath ./element on a server", async () => ok(await import("whyreplace/element")));
 
 test("toRules", () => {
   const report = compare(old, now);

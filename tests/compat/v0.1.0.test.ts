@@ -1,8 +1,8 @@
 // Programs and stored data that both releases numbered 0.1.0 support.
 
-import { deepStrictEqual as is, ok, throws } from "node:assert";
 import { readFileSync } from "node:fs";
-import { describe, test } from "vitest";
+import { describe, expect, test } from "vitest";
+import { is, ok } from "./assertions.js";
 import {
   api,
   cli,
@@ -45,7 +45,8 @@ test("bad JSON is refused", () => is(compare("{", "{}").format, "refused"));
 
 test("option limits", () => is(compare('{"a":[[[1]]]}', "{}", { limits: { depth: 2 } }).format, "refused"));
 
-test("an unknown option throws", () => throws(() => compare(old, now, { colour: true } as never), TypeError));
+test("an unknown option throws", () =>
+  expect(() => compare(old, now, { colour: true } as never)).toThrow(TypeError));
 
 test("plan: decide with rules", () => is(review(plan).decide({ rules }).summary.spuriousReplaces, 1));
 

@@ -434,7 +434,8 @@ describe("diff refuses", () => {
   test("a secret object with rules for its parts, unless it answers correctly", () => {
     const login = (password: string) => ({ login: api.secret({ user: "a", password }) });
     const outcome = outcomeOf(login(QUINCE), login(MEDLAR), inputs({ "login.user": "immutable" }));
-    if (outcome !== "update") expectRefusal(outcome);
+    if (typeof outcome === "string") expect(outcome).toBe("update");
+    else expectRefusal(outcome);
   });
 
   test("a function beside an ignored element", () => {

@@ -1,13 +1,13 @@
 // Programs and stored data that are new in release 0.2.0.
 
-import { deepStrictEqual as is, ok, throws } from "node:assert";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { inject, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import type { PlainPlan, SharedPair } from "whyreplace";
 import { schemas } from "whyreplace/cloudformation-schemas";
 import { runCliWith } from "../support/run-cli.js";
+import { is, ok } from "./assertions.js";
 import { api, cli, fixture, lostFields, missingNames, plan, require } from "./support.js";
 
 const { compare, review, reviewStacks, reviewTemplates } = api;
@@ -56,9 +56,11 @@ test.each(
 test("defineRules and RuleError", () => {
   const rules = api.defineRules({ t: { a: "integer" } });
   is(compare({ a: "1" }, { a: 1 }, { type: "t", rules }).verdict.action, "no-op");
-  throws(
-    () => api.defineRules({ t: { a: "imutable" } } as never),
-    (error) => error instanceof api.RuleError && error.diagnostics[0]?.code === "unknown-word",
+
+  const misspelled = () => api.defineRules({ t: { a: "imutable" } } as never);
+  expect(misspelled).toThrow(api.RuleError);
+  expect(misspelled).toThrow(
+    expect.objectContaining({ diagnostics: [expect.objectContaining({ code: "unknown-word" })] }),
   );
 });
 

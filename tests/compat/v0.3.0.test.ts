@@ -1,10 +1,10 @@
 // Programs and stored data that are new in release 0.3.0.
 /** @module-tag smoke */
 
-import { deepStrictEqual as is, ok } from "node:assert";
 import { readFileSync } from "node:fs";
 import { test } from "vitest";
 import { facts } from "whyreplace/provider-facts";
+import { is, ok } from "./assertions.js";
 import { api, cli, fixture, lostFields, missingNames, plan, require } from "./support.js";
 
 const { compare, review } = api;

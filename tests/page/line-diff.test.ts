@@ -74,7 +74,7 @@ test.each(["", "size: 2"])("a diff hides the New editor, until Old is %j", async
   await shown.page.locator("#old-field:focus").waitFor();
 
   await shown.fill("old", text);
-  await shown.field("new").waitFor();
+  await expect.poll(() => shown.field("new").isVisible()).toBe(true);
 });
 
 test("the focus reaches an object that was not laid out", async () => {

@@ -227,7 +227,7 @@ describe("the layout", () => {
     const { page } = await site.page(context);
     await page.keyboard.press("Tab");
     await page.keyboard.press("Enter");
-    await page.locator(".verdict:focus").waitFor();
+    await expect.poll(() => page.locator(".verdict:focus").isVisible()).toBe(true);
     await context.close();
   });
 

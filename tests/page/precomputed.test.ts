@@ -95,7 +95,7 @@ describe("the page, before the module has loaded,", () => {
     await shown.field("old").click();
     await shown.paste(/\/\/ plan\n(.*?)```/s.exec(readFileSync("docs/renames.md", "utf8"))?.[1] ?? "");
     release();
-    await page.locator(".resource").first().waitFor();
+    await expect.poll(() => page.locator(".resource").first().isVisible()).toBe(true);
   });
 
   test("keeps typed text, and marks the example's verdict as stale", async () => {
@@ -104,6 +104,7 @@ describe("the page, before the module has loaded,", () => {
     await page.locator(".stale .verdict").waitFor();
     release();
     await shown.row("shards").waitFor();
+    expect(await shown.text("new")).toBe('{"shards": 2}');
   });
 
   test("applies the fix once it can", async () => {

@@ -147,11 +147,12 @@ describe("hostile keys and values", () => {
       const old = JSON.stringify(shown.map((character) => `${character}.`));
       const text = whyreplace.toMarkdown(whyreplace.compare(old, "[]"), 1e9);
       const marks = new Set([...text.matchAll(/\| `"(.+)\."` string \|/g)].map(([, mark]) => mark));
-      for (const character of shown.filter((each) => JSON.stringify(each).length === 3)) {
+      const unescaped = shown.filter((each) => JSON.stringify(each).length === 3);
+      const unnamed = unescaped.filter((character) => {
         const [part = ""] = visible(character);
-        const mark = typeof part === "string" ? part : part.code;
-        if (!marks.has(mark)) expect.fail(`U+${character.charCodeAt(0).toString(16)}`);
-      }
+        return !marks.has(typeof part === "string" ? part : part.code);
+      });
+      expect(unnamed.map((character) => `U+${character.charCodeAt(0).toString(16)}`)).toEqual([]);
     }
   });
 });

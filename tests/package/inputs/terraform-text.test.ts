@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { describe, expect, test } from "vitest";
 import type { Plan, Resource } from "whyreplace";
 import { detect, review } from "whyreplace";
@@ -52,11 +53,13 @@ describe("recordings", () => {
     "%s, cut after any line, has an error or all of its actions",
     (_, { text }) => {
       const [lines, expected] = [text.split("\n"), actions(review(text).resources)];
+      const accepted = new Map<number, unknown>();
       for (let length = 0; length < lines.length; length++) {
         const plan = review(lines.slice(0, length).join("\n"));
-        if (errors(plan).length === 0) expect(actions(plan.resources), `line ${length}`).toEqual(expected);
+        if (errors(plan).length === 0) accepted.set(length, actions(plan.resources));
         plan.dispose();
       }
+      expect([...accepted].filter(([, read]) => !isDeepStrictEqual(read, expected))).toEqual([]);
     },
   );
 
