@@ -15,6 +15,9 @@ const rules = {
 async function diffTopic(olds, news) {
   // Pulumi serializes dynamic providers, so import the package inside the function.
   const { diff } = await import("whyreplace/diff");
+
+  // "state" ignores only top-level outputs, which is enough because every input here is a scalar. For nested
+  // inputs, follow "Using the package" in docs/providers.md, or a default inside one can force replacement.
   return diff(olds, news, { rules, oldIs: "state" });
 }
 
