@@ -171,7 +171,11 @@ const USAGE: &str = r#"
 | `env[name="PORT"].value` | A property of one element in a `keyed` list |
 | `policy.Statement[*].Action` | A value inside a string, if `policy` has a keyword such as `json` or `yaml`. `secret` needs neither. |
 
-There is no recursive wildcard. In a quoted key, write `\"`, `\\` and `\*` for those literal characters.
+There is no recursive wildcard. If an API returns strings at every depth, add `string` to one path for each level: `*`, `*.*`
+and `*.*.*`. Keep a path's other keywords, as in `"*": ["string", "immutable"]`. A scalar with its own normalizer needs `string`
+last. These rules also apply inside `json` and `yaml` strings, where types may matter.
+
+In a quoted key, write `\"`, `\\` and `\*` for those literal characters.
 
 A key with dots needs its quotes: `config.sasl.login` is a nested property, and `config["sasl.login"]` is one key. If a rule
 that forces replacement matches nothing, but would match a changed key with quotes, the report names the right spelling, and
