@@ -73,7 +73,7 @@ impl Serialize for ReasonDetail {
 }
 
 words! { (test)
-    /// How a provider fact applies to a key.
+    /// The kind of fact that explains a verdict. It can be about one key, the whole resource, or the input.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum KeyReasonKind {
         /// The tool converts both values to the same one.
