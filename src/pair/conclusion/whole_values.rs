@@ -1,4 +1,8 @@
-//! Groups differences and rows by the value that a trial compares and a fix edits.
+//! Groups differences and rows by their *whole value*: the value that a trial compares and a fix edits.
+//!
+//! The whole value of a plain key is that key's own value. Inside a shifted list or a string, a path does not
+//! mean the same in both documents, so the whole value is the outermost such list or string. Whole values
+//! never overlap.
 //!
 //! ```text
 //! rule  "zones": "immutable"
@@ -12,9 +16,6 @@
 //!
 //! `zones[0]` is `"b"` in Old and `"a"` in New, so restoring the old value at that path would not undo the
 //! row.
-//!
-//! For a plain key, that is its own value. Where a path does not mean the same in both documents, as in a
-//! shifted list or inside a string, it is the outermost such list or string. These values never overlap.
 
 use super::difference::host_of;
 use super::differences::PairDifferences;

@@ -13,7 +13,7 @@ use crate::schema::{
     ReallyChanges, SettledBy, Stated, ValueChange,
 };
 use crate::secrets::shown_values;
-use json_diff::diagnostic::{Code, Problem};
+use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::path::Path;
 use json_diff::pulumi_value;
 use resource_diff::engine_keys::is_pulumi_metadata;
@@ -115,9 +115,13 @@ impl ReviewedPlan {
     fn provider_call(&self, change: &ResourceChange, index: usize) -> ProviderCall {
         let call = &change.pulumi.calls[index];
         let reviewed = self.review_call(change, call, call.values.clone());
-        let (happens, mut disagreements) =
-            reviewed.as_ref().map(|reviewed| self.answer(call, reviewed)).unwrap_or_default();
+        let (happens, mut disagreements) = match (&reviewed, call.provider_diff) {
+            (Some(reviewed), Some(response)) => self.diff_answer(response, reviewed),
+            (Some(_), None) => (deletion_found_by(call), Vec::new()),
+            (None, _) => (None, Vec::new()),
+        };
         disagreements.extend(self.check_update(change, index).into_iter().map(|problem| problem.message));
+
         ProviderCall {
             method: call.method,
             end: call.end,
@@ -131,34 +135,37 @@ impl ReviewedPlan {
         }
     }
 
-    /// A response's action, and its conflicts with the values.
-    fn answer(&self, call: &LoggedCall, reviewed: &ReviewedResource) -> (Option<Happens>, Vec<String>) {
-        let Some(span) = call.provider_diff else {
-            let is_gone = call.method == ProviderMethod::Read
-                && call.end == CallEnd::Answered
-                && call.values.new.is_none();
-            let gone = is_gone.then(|| Stated::of(Action::Delete).happens(Certainty::Definite));
-            return (gone, Vec::new());
-        };
-
-        let text = self.inputs.plan.source.slice(span).as_bytes().to_vec();
+    /// The action that a `Diff` response states, and the messages on where it disagrees with the values.
+    fn diff_answer(&self, response: Span, reviewed: &ReviewedResource) -> (Option<Happens>, Vec<String>) {
+        let text = self.inputs.plan.source.slice(response).as_bytes().to_vec();
         let (answers, _) = ProviderAnswers::read(Some(text), None, limits(self.inputs.options.limits));
-        let documents = &reviewed.documents;
-        let stated = answers.stated(documents, reviewed.decision());
-
-        // If the values differ only in equivalent ways, the provider is right to report no change, so drop
-        // the `UpdateSkipped` diagnostic.
-        let is_spelling =
-            reviewed.independent(reviewed.differences()).iter().all(|difference| match difference.class {
-                Classification::Different => difference.really_changes() != ReallyChanges::Yes,
-                class => !class.has_effect(),
-            });
-        let mut disagreements = answers.disagreements(documents, reviewed.decision());
-        disagreements.retain(|diagnostic| !(is_spelling && diagnostic.code == Code::UpdateSkipped.as_str()));
-
+        let stated = answers.stated(&reviewed.documents, reviewed.decision());
         let happens = stated.map(|stated| stated.happens(Certainty::Definite));
+
+        // If no value is known to change, the provider may be right to report no change, so do not say that
+        // it skipped an update.
+        let mut disagreements = answers.disagreements(&reviewed.documents, reviewed.decision());
+        if may_be_equivalent(reviewed) {
+            disagreements.retain(|diagnostic| diagnostic.code != Code::UpdateSkipped.as_str());
+        }
+
         (happens, disagreements.into_iter().map(|diagnostic| diagnostic.message).collect())
     }
+}
+
+/// A deletion, if the call is a `Read` that found no resource.
+fn deletion_found_by(call: &LoggedCall) -> Option<Happens> {
+    let is_gone =
+        call.method == ProviderMethod::Read && call.end == CallEnd::Answered && call.values.new.is_none();
+    is_gone.then(|| Stated::of(Action::Delete).happens(Certainty::Definite))
+}
+
+/// Whether each difference has no effect, or may be another spelling of the same value.
+fn may_be_equivalent(reviewed: &ReviewedResource) -> bool {
+    reviewed.independent(reviewed.differences()).iter().all(|difference| match difference.class {
+        Classification::Different => difference.really_changes() != ReallyChanges::Yes,
+        class => !class.has_effect(),
+    })
 }
 
 /// The values that a call changes, except state-only properties and Pulumi's internal keys.

@@ -50,7 +50,7 @@ function subjectOf(sets: NonEmpty<NonEmpty<Resource>>, qualified: boolean): Rich
   return hasOneType ? rich`${all.length} ${code(first.type)} resources` : rich`${all.length} resources`;
 }
 
-/** An edit lists what it creates, so a number is enough there. */
+/** Names the created resources. A group that is headed by an edit already lists them, so it gets only their count. */
 function createdSubject({ created, isEdit }: ChangeGroup, qualified: boolean): RichText {
   if (isEdit) return rich`${created.length}`;
   return enumerate(created, (each) => setName(resourceSet([each], qualified)));

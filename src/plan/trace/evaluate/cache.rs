@@ -9,7 +9,8 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The JSON of the kept resources of all stacks. Further resources are evaluated again whenever they are read.
+/// The limit on the total size of the cached resources' JSON, across all stacks. A resource that does not
+/// fit is evaluated again each time it is read.
 const MAX_BYTES: usize = 4_000_000;
 
 /// Even a resource without values takes memory.

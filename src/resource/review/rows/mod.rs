@@ -345,33 +345,60 @@ impl<'r> RowBuilder<'r> {
         builder.rows(&differences, is_paired)
     }
 
-    /// Makes the rows of a value agree with its verdict.
+    /// Makes the rows inside a value agree with the verdict on the `whole` value.
     fn place_in(&self, whole: &AssessedDifference, rows: &mut [DiffRow]) {
-        let has_edit = rows.iter().any(is_edit);
-        let has_cause = rows.iter().any(|row| row.forces_replace && row.moves.is_none());
-        // The replacement is explained if a row other than a move forces it. A forcing move counts only
-        // outside a plan: the rules for two documents say whether the order matters, and a plan does not.
-        let is_explained = has_cause || (!self.is_plan() && rows.iter().any(|row| row.forces_replace));
-        let is_order_incidental = has_cause && self.is_plan() && rows.iter().any(is_value_edit);
-        let all_force =
-            !is_explained || self.reviewed.decision().plan_metadata.replace_paths.cover(&whole.path);
+        self.mark_forcing_rows(whole, rows);
         for row in rows {
-            let is_incidental = has_edit && !is_edit(row) && (row.moves.is_none() || is_order_incidental);
-            row.forces_replace = whole.forces_replace && !is_incidental && (all_force || row.forces_replace);
             row.within = Some(whole.path.to_string());
-
-            // Only the whole value is assessed with the plan's evidence, such as drift. So a row of the same
-            // class takes that assessment if it is masked, or claims a real change more strongly.
-            let is_overstated = row.really_changes > whole.really_changes();
-            if row.class == whole.class && (is_overstated || row.class == Classification::Masked) {
-                if !row.is_scalar_mismatch() {
-                    row.cause = whole.cause;
-                }
-                row.really_changes = whole.really_changes();
-                row.evidence.clone_from(&whole.assessment.evidence);
-            }
+            inherit_assessment(row, whole);
         }
     }
+
+    /// Decides which rows are shown as forcing replacement. None is, unless the `whole` value forces it.
+    fn mark_forcing_rows(&self, whole: &AssessedDifference, rows: &mut [DiffRow]) {
+        let all_may_force = self.forces_as_a_whole(whole, rows);
+        let has_edit = rows.iter().any(is_edit);
+        let is_order_incidental = self.is_order_incidental(rows);
+
+        for row in rows {
+            // Beside a real edit, do not blame a row that is none. A move is still blamed if the order may matter.
+            let may_be_cause = is_edit(row) || (row.moves.is_some() && !is_order_incidental);
+            let is_incidental = has_edit && !may_be_cause;
+            let is_suspect = all_may_force || row.forces_replace;
+            row.forces_replace = whole.forces_replace && is_suspect && !is_incidental;
+        }
+    }
+
+    /// Whether the replacement cannot be narrowed down to the rows that force it themselves: there are none, or
+    /// the plan blames the whole value.
+    fn forces_as_a_whole(&self, whole: &AssessedDifference, rows: &[DiffRow]) -> bool {
+        // The rules for two documents say whether the order matters. A plan does not, so there a forcing move
+        // explains nothing.
+        let explains = |row: &DiffRow| row.forces_replace && (row.moves.is_none() || !self.is_plan());
+        !rows.iter().any(explains) || self.reviewed.decision().plan_metadata.replace_paths.cover(&whole.path)
+    }
+
+    /// Whether a plan's replacement needs no move to explain it: another row forces it, and a value is edited.
+    fn is_order_incidental(&self, rows: &[DiffRow]) -> bool {
+        let has_other_cause = rows.iter().any(|row| row.forces_replace && row.moves.is_none());
+        self.is_plan() && has_other_cause && rows.iter().any(is_value_edit)
+    }
+}
+
+/// Only the whole value is assessed with the plan's evidence, such as drift. So a row of the same class takes
+/// that assessment if it is masked, or claims a real change more strongly.
+fn inherit_assessment(row: &mut DiffRow, whole: &AssessedDifference) {
+    let is_overstated = row.really_changes > whole.really_changes();
+    let is_masked = row.class == Classification::Masked;
+    if row.class != whole.class || !(is_overstated || is_masked) {
+        return;
+    }
+
+    if !row.is_scalar_mismatch() {
+        row.cause = whole.cause;
+    }
+    row.really_changes = whole.really_changes();
+    row.evidence.clone_from(&whole.assessment.evidence);
 }
 
 fn gravest_of<'d>(differences: &[&'d AssessedDifference]) -> Option<&'d AssessedDifference> {

@@ -217,7 +217,8 @@ impl ExplainedDecision {
 
 /// The remainder after accepting suggestions.
 struct Remaining {
-    /// The reevaluated resource, if needed.
+    /// The resource, decided again with the accepted rules. `None` if its first decision still holds for the
+    /// remaining differences.
     reevaluated: Option<ResourceDecision>,
     outcome: OutcomeBuilder,
 }
