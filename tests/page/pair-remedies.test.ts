@@ -27,6 +27,14 @@ describe("a conditional equivalence", () => {
       { cleanup_policy: "immutable" },
     );
 
+  async function generatedConverters() {
+    await button("Generate diff()").click();
+    await page.locator("pre.preview").waitFor();
+    const code = await shown.exportedText();
+    await page.keyboard.press("Escape");
+    return code.match(/\w+: (asInteger|caseInsensitive)/g);
+  }
+
   test("follows the undo, which has the main button", async () => {
     await compareTopics();
 
@@ -46,22 +54,15 @@ describe("a conditional equivalence", () => {
 
   test("reaches the verdict and the generated code only once it is confirmed", async () => {
     await compareTopics();
-    await shown.openModule("python");
-    expect(await shown.exportedText()).not.toContain("case_insensitive");
-    await page.keyboard.press("Escape");
+    expect(await generatedConverters()).toEqual(["partitions: asInteger", "retention_ms: asInteger"]);
 
     await shown.after(() => button("Treat as equivalent").click());
     expect(await shown.actions()).toEqual(["replace", "no-op"]);
-
-    await shown.openExport("rules");
-    await page.getByRole("checkbox", { name: /suggestions/ }).check();
-    await expect
-      .poll(async () => JSON.parse(await shown.exportedText())["*"])
-      .toEqual({
-        cleanup_policy: ["immutable", "case-insensitive"],
-        partitions: "integer",
-        retention_ms: "integer",
-      });
+    expect(await generatedConverters()).toEqual([
+      "cleanup_policy: caseInsensitive",
+      "partitions: asInteger",
+      "retention_ms: asInteger",
+    ]);
   });
 });
 
