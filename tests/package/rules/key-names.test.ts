@@ -163,13 +163,13 @@ describe("the suggested rules", () => {
   });
 
   test("add no guess to a rule that evidence supports", () => {
-    const hint = (label: string, keyword: string, sameIf: string | null) => ({
-      label,
+    const hint = (kind: "guess" | "supported", keyword: string, sameIf: string | null) => ({
+      kind,
       text: [keyword],
       rules: [{ path: "args[*]", rule: [keyword], sameIf }],
     });
-    const guess = hint("To treat as equal", "case-insensitive", "the service ignores case");
-    const supported = { ...hint("Suggested rule", "integer", null), pattern: "args[*]" };
+    const guess = hint("guess", "case-insensitive", "the service ignores case");
+    const supported = { ...hint("supported", "integer", null), pattern: "args[*]" };
 
     const sections = hintSections([guess, supported], {});
     expect(sections.map(({ text }) => plainText(text))).toEqual([
