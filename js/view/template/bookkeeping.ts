@@ -4,8 +4,13 @@ import type { DiffRow } from "../../generated/types.js";
 import type { AttributeView, ViewOptions } from "../types.js";
 import { parseJson } from "../values/json-format.js";
 
-export const isDependsOn = ({ path, class: classification }: DiffRow): boolean =>
-  /^DependsOn(?:\[|$)/.test(path) && classification === "real";
+/** Whether a row adds or removes dependencies by their logical IDs. */
+export const isDependsOn = (row: DiffRow): boolean =>
+  /^DependsOn(?:\[|$)/.test(row.path) && row.class === "real" && !holdsHunk(row);
+
+/** `cdk diff` prints only a hunk of a long list. Its row then has the hunk's lines as one string. */
+const holdsHunk = (row: DiffRow): boolean =>
+  [row.old, row.new].flatMap((value) => idsIn(value?.text)).some((text) => text.includes("\n"));
 
 /** One line for all the rows of `DependsOn`. */
 export function dependsOnLine(rows: readonly DiffRow[], { referenceNames }: ViewOptions): AttributeView {

@@ -274,7 +274,7 @@ impl<'t> TreeParser<'t> {
 
             // If a function's arguments are printed only in part, return that excerpt in
             // place of the whole call.
-            if is_function(key) && branch.is_last && values.iter().any(is_excerpt) {
+            if is_function(key) && branch.is_last && values.iter().any(Expr::is_excerpt) {
                 return values;
             }
             for (fields, value) in sides.iter_mut().zip(values).filter(|(_, value)| !value.is_absent()) {
@@ -371,10 +371,6 @@ pub fn link_unknowns(resources: &mut [(DiffHeader, PropertyTree)]) {
 /// The sides of an addition or a removal.
 fn one_side(mark: char, value: Expr) -> Sides {
     if mark == '+' { [Expr::Absent, value] } else { [value, Expr::Absent] }
-}
-
-fn is_excerpt(value: &Expr) -> bool {
-    value.scalar().is_some_and(|text| text.ends_with("\n..."))
 }
 
 fn is_blank(line: &LogLine) -> bool {

@@ -86,7 +86,8 @@ impl Definition {
             }
         }
 
-        if let Some(ids) = attributes.get_mut("DependsOn") {
+        // `DependsOn` is one ID or a set of them, so store a sorted list. An excerpt is no ID, and stays text.
+        if let Some(ids) = attributes.get_mut("DependsOn").filter(|ids| !ids.is_excerpt()) {
             let sorted: BTreeSet<&str> = ids.items().iter().chain([&*ids]).filter_map(Expr::scalar).collect();
             *ids = Expr::List(sorted.into_iter().map(|id| Expr::Text(id.to_owned())).collect());
         }

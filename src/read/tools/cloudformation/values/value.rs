@@ -140,6 +140,11 @@ impl Expr {
         if let Expr::Text(text) | Expr::Literal(text) | Expr::Typed(text) = self { Some(text) } else { None }
     }
 
+    /// Whether it is the text of hunks in which `cdk diff` prints only a part of a value.
+    pub fn is_excerpt(&self) -> bool {
+        self.scalar().is_some_and(|text| text.ends_with("\n..."))
+    }
+
     pub fn truth(&self) -> Option<bool> {
         self.scalar()?.parse().ok()
     }
