@@ -1,4 +1,4 @@
-// A wildcard in a policy's condition is a grant only if it opens something that was closed.
+// A wildcard in a policy's condition or principal is a grant only if it opens something that was closed.
 
 import { describe, expect, test } from "vitest";
 import { review, reviewTemplates } from "whyreplace";
@@ -55,6 +55,25 @@ describe.each([inTerraform, inTemplates])("%o", (plan) => {
 
     expect(changes.flatMap((change) => change.grants)).toEqual(grants);
     expect(changes.some(({ mayWeaken }) => mayWeaken)).toBe(grants.length > 0);
+  });
+
+  const open = (members: object = {}) => statement({ Principal: "*", ...members });
+  const inNetwork = open({ Condition: { StringEquals: { "aws:SourceVpc": "vpc-1" } } });
+
+  test.each<[string, object[], object[], string[]]>([
+    ["loses its resource", [open()], [open({ Resource: undefined })], []],
+    ["gains an action", [open()], [open({ Action: ["ec2:StopInstances", "ec2:StartInstances"] })], []],
+    ["gains a broad action", [open()], [open({ Action: "ec2:*" })], ["ec2:*"]],
+    ["gains every resource", [open()], [open({ Resource: "*" })], ["*"]],
+    ["loses its condition", [inNetwork], [open()], []],
+    ["was a Deny", [open({ Effect: "Deny" })], [open()], []],
+    ["was for one account", [open({ Principal: { AWS: "111122223333" } })], [open()], ["*"]],
+    ["is added beside another", [open()], [open(), open({ Resource: "arn:y" })], ["*"]],
+  ])("a statement for everyone that %s warns, and names only an added value", (_, old, now, grants) => {
+    const changes = plan(old, now).resources.flatMap(({ securityChanges }) => securityChanges);
+
+    expect(changes.flatMap((change) => change.grants)).toEqual(grants);
+    expect(changes.some(({ mayWeaken }) => mayWeaken)).toBe(true);
   });
 
   test("a negated flag warns, and is no grant", () => {

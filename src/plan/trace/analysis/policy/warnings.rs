@@ -144,7 +144,22 @@ impl Judge<'_> {
         }
 
         let wanted = self.with(&Dimension::Principal, std::slice::from_ref(&part));
-        (self.find(&wanted, &[]) == Truth::Yes).then_some(part)
+        if self.find(&wanted, &[]) != Truth::Yes {
+            return None;
+        }
+
+        // If the policy already had this `*`, warn without naming it, because a report says that it is added.
+        Some(if self.adds_wildcard_principal() { part } else { part.narrowed(|_| false) })
+    }
+
+    /// Whether more Allows have the principal `*` than before, and this one is not a Deny with another effect.
+    fn adds_wildcard_principal(&self) -> bool {
+        let has_wildcard = |allow: &&Statement| public_part(allow).is_some_and(|part| !part.is_negated);
+        let [before, after] =
+            [self.old, self.new].map(|policy| policy.allows.iter().filter(has_wildcard).count());
+        let was_denial = self.old.denials.iter().any(|denial| denial.tests == self.statement.tests);
+
+        after > before && !was_denial
     }
 
     /// Finds the requests that only one test of an old Allow kept out, where that test is gone or covered by a pattern.
