@@ -3,12 +3,13 @@
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, ParseFailure};
 
-const HOW_TO_RENDER: &str = "Compare the rendered files instead. For a chart, run `helm template`.";
+const HOW_TO_RENDER: &str = "If `{{` is part of an unrendered template, compare the rendered files instead. \
+    For a chart, run `helm template`.";
 
 const SYNTAX_ERRORS: [Code; 4] = [Code::Unexpected, Code::TrailingText, Code::Quotes, Code::YamlSyntax];
 
-/// Rewords a syntax error at a placeholder. Other lines are no evidence, because valid documents have `{{`
-/// in strings.
+/// Adds a note to a syntax error at a placeholder. Other lines are no evidence, because valid documents have
+/// `{{` in strings. The parser's message stays, because the error may be an ordinary typo near such a string.
 pub fn explain_failure(failure: ParseFailure) -> ParseFailure {
     let Problem { code, span, .. } = failure.problem;
     let around = span.and_then(|span| failure.source.text().split_at_checked(span.start as usize));
@@ -17,8 +18,7 @@ pub fn explain_failure(failure: ParseFailure) -> ParseFailure {
         return failure;
     }
 
-    let message = "found `{{`, so this looks like an unrendered template";
-    ParseFailure { problem: Problem::new(code, message, span).with_note(HOW_TO_RENDER), ..failure }
+    ParseFailure { problem: failure.problem.with_note(HOW_TO_RENDER), ..failure }
 }
 
 /// `before` and `after` are the text on both sides of the error.

@@ -1,12 +1,9 @@
-// An unrendered template is refused, and its error says so.
+// An unrendered template is refused. Its error keeps the parser's message, and has the guess as a note.
 
 import { expect, test } from "vitest";
 import { compare } from "whyreplace";
 
-const TEMPLATE_ERROR = {
-  message: expect.stringContaining("unrendered template"),
-  notes: [expect.stringContaining("helm template")],
-};
+const TEMPLATE_NOTE = expect.stringMatching(/unrendered template.*helm template/);
 
 const errorOf = (text: string) =>
   compare(text, "{}").diagnostics.find(({ severity }) => severity === "error");
@@ -19,7 +16,17 @@ test.each([
   ["quotes in a quoted value", 'kind: Service\nname: "{{ include "name" . }}"\n'],
   ["a placeholder in JSON", '{\n  "note": "a \\" b", "port": {{PORT}}\n}\n'],
 ])("%s", (_, text) => {
-  expect(errorOf(text)).toMatchObject(TEMPLATE_ERROR);
+  expect(errorOf(text)?.notes).toContainEqual(TEMPLATE_NOTE);
+  expect(errorOf(text)?.message).not.toContain("template");
+});
+
+test.each([
+  ["an unquoted colon", "summary: Alert: pod {{ $labels.pod }} is down\n"],
+  ["a tab", "env:\n\tname: a-{{ vars.A }}\n"],
+  ["a misindented key", "rule:\n  text: |\n    {{ end }}\n unit: s\n"],
+])("%s beside braces has the same message as without them", (_, text) => {
+  const plain = errorOf(text.replace(/[{}]/g, "x"));
+  expect(errorOf(text)).toMatchObject({ code: plain?.code, message: plain?.message });
 });
 
 test.each([
@@ -28,5 +35,5 @@ test.each([
   ["a comment", 'kind: Panel\nunit: "s" extra # was {{ .Values.unit }}\n'],
   ["a stray brace", '{"panel": {{"unit": "s"}}'],
 ])("braces in %s leave the syntax error as it is", (_, text) => {
-  expect(errorOf(text)).toMatchObject({ message: expect.not.stringContaining("template") });
+  expect(errorOf(text)).toMatchObject({ notes: expect.not.arrayContaining([TEMPLATE_NOTE]) });
 });
