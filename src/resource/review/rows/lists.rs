@@ -66,7 +66,7 @@ impl ReviewedResource {
         let rules = compared.equalities_of(list);
         let is_set = has_equality(rules, EqualityWord::Set);
         let may_be_retyped_set = is_set && may_hold_mismatch(compared.json_at(list)?);
-        let is_fixed = (rules.iter().any(Term::is_of_containers) && !may_be_retyped_set)
+        let is_fixed = (rules.iter().any(pairs_elements) && !may_be_retyped_set)
             || compared.is_named_inside(list)
             || self.has_positional_scope(&path)
             || self.explained.masking.redacts_structure(compared.rules(), documents.new, new, &path);
@@ -114,6 +114,12 @@ impl ReviewedResource {
         self.knowledge().set_block(list).is_some()
             || self.type_facts.as_ref().is_some_and(|facts| facts.is_set(list))
     }
+}
+
+/// Whether a keyword decides which elements the engine compares. One for a document format, such as
+/// `ecs-containers`, only tests the whole lists for equality, and otherwise leaves them paired by position.
+fn pairs_elements(term: &Term) -> bool {
+    term.is_of_containers() && !term.word.equality().is_some_and(EqualityWord::reads_json)
 }
 
 /// Whether a rule has matched the elements of a list at other indexes.
