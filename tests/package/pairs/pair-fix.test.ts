@@ -331,6 +331,31 @@ describe("the corrected document", () => {
     expect(JSON.parse(corrected ?? "")).toEqual({ ...old, instance_class: "b" });
   });
 
+  describe.each(["AWS::DynamoDB::Table", "AWS::DynamoDB::GlobalTable"])("for %s", (type) => {
+    const definitions = (...names: string[]) =>
+      names.map((AttributeName) => ({ AttributeName, AttributeType: "S" }));
+    const table = (...keys: string[]) => ({
+      TableName: "carts",
+      AttributeDefinitions: definitions(...keys),
+      KeySchema: keys.map((AttributeName, index) => ({ AttributeName, KeyType: index ? "RANGE" : "HASH" })),
+    });
+    const corrected = (now: Json) =>
+      JSON.parse(compared(table("id"), now, { facts, type }).correctedNew() ?? "");
+
+    test.each([
+      ["a renamed key", table("cartId")],
+      ["an added sort key", table("id", "createdAt")],
+    ])("reverts %s together with its definition", (_, now) => {
+      const BillingMode = "PAY_PER_REQUEST";
+      expect(corrected({ ...now, BillingMode })).toEqual({ ...table("id"), BillingMode });
+    });
+
+    test("keeps a new definition if the key is unchanged", () => {
+      const indexed = { ...table("id"), AttributeDefinitions: definitions("id", "owner") };
+      expect(corrected({ ...indexed, TableName: "baskets" })).toEqual(indexed);
+    });
+  });
+
   test("keeps New's wrapper", () => {
     const entry = (zone: string) => ({ type: "gcp:compute/disk:Disk", inputs: { name: "d", zone } });
     const corrected = compared({ name: "d", zone: "a" }, entry("b"), { facts }).correctedNew();
