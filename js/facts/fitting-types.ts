@@ -60,8 +60,21 @@ export function withInference(facts: ProviderFacts, { onlyMasks = false } = {}):
 }
 
 /** The fitting types, if the keys say anything about them. */
-const identified = (types: string[], keys: readonly string[]): string[] =>
-  types.length <= MAX_TYPES && keys.some(isDistinctive) ? types : [];
+function identified(fitting: readonly string[], keys: readonly string[]): string[] {
+  const types = withoutDefaultTwins(fitting);
+  return types.length <= MAX_TYPES && keys.some(isDistinctive) ? types : [];
+}
+
+/**
+ * A type such as `aws_default_subnet` or `aws:ec2:DefaultSubnet` adopts an object that AWS created, and is
+ * rarely used. Drop it if its ordinary twin fits too.
+ */
+function withoutDefaultTwins(types: readonly string[]): string[] {
+  return types.filter((type) => {
+    const ordinary = type.replace(/^aws_default_/, "aws_").replace(/^aws:ec2:Default/, "aws:ec2:");
+    return ordinary === type || !types.includes(ordinary);
+  });
+}
 
 export const fittingTypes = (facts: ProviderFacts, keys: readonly string[]): string[] =>
   identified(allFittingTypes(facts, keys), keys);

@@ -21,6 +21,12 @@ test.each([
   ["name type content", []],
   ["name hash_key billing_mode", ["aws_dynamodb_table"]],
   ["name partitions retention_ms", []],
+  ["name vpc_id revoke_rules_on_delete id", ["aws_security_group"]],
+  ["name vpcId revokeRulesOnDelete id", ["aws:ec2:SecurityGroup"]],
+  ["vpc_id availability_zone map_public_ip_on_launch id", ["aws_subnet"]],
+  ["vpcId availabilityZone mapPublicIpOnLaunch id", ["aws:ec2:Subnet"]],
+  ["availability_zone map_public_ip_on_launch force_destroy", ["aws_default_subnet"]],
+  ["availabilityZone mapPublicIpOnLaunch forceDestroy", ["aws:ec2:DefaultSubnet"]],
 ])("the keys %s fit %j", (keys, types) => {
   expect(fittingTypes(facts, keys.split(" "))).toEqual(types);
 });
