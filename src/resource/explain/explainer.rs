@@ -70,7 +70,8 @@ impl<'m> Explainer<'m> {
         let mut has_new = false;
         let is_open = |site: &SiteExplanation| {
             let suggestion = site.suggestion.map(|index| &explanation.suggestions[index]);
-            site.group.is_none() && suggestion.is_none_or(|suggestion| suggestion.grade == Grade::Ask)
+            site.group.is_none()
+                && suggestion.is_none_or(|each| each.grade == Grade::Ask || !each.is_offered())
         };
         for (index, _) in explanation.sites.iter().enumerate().filter(|(_, site)| is_open(site)) {
             if self.accepted.count() > 0 && self.is_real(differences, index) {

@@ -65,6 +65,15 @@ test.each([
   expect(report.suggested.likely.action).toBe("no-op");
 });
 
+test("the rule for one version in a list does not hide an edit of another", () => {
+  const [old, now] = ['["3.10", "3.9"]', "[3.1, 3.9]"];
+  const report = compared("versions", old, now);
+  expect(report.findings).toMatchObject([{ suggestion: null }, { suggestion: { path: "versions[1]" } }]);
+
+  const rules = toRules(report, supportedSuggestions(differencesIn(report)));
+  expect(compared("versions", old, now, { rules }).verdict.action).toBe("update");
+});
+
 test.each([
   ['"007"', "8"],
   ['"large"', "8"],
