@@ -32,8 +32,10 @@ export function editRemedies(
   const { noise, patterns, guesses } = normalizing;
   const { kindOf, isOptional } = editRoles(fix, normalizing);
 
-  // Omit a workaround that has no edit for a forcing key of its fix.
-  const isFutile = fix.unavoidable.some((path) => noise.has(path) || guesses.length > 0);
+  // Omit a workaround that has no edit for a forcing key of its fix. With guesses, that fix has all such keys.
+  const lackingEdit =
+    guesses.length > 0 ? fix.unavoidable : fix.unavoidable.filter((path) => noise.has(path));
+  const isFutile = lackingEdit.length > 0;
   const listed = fix.edits.filter((edit) => !(isFutile && kindOf(edit) === "workaround"));
 
   return [...groupBy(listed, kindOf)].map(([kind, all]): Remedy => {
@@ -46,7 +48,7 @@ export function editRemedies(
     const wording = shortText ? { text: shortText, edits: emptyList() } : editList(edits, rows, options);
 
     const needsLabels = hasForcingEdit(edits) && leavesOnlyLabels(fix, labels);
-    const leaves = needsLabels ? "labels" : leftAfter(fix, edits, rows);
+    const leaves = needsLabels ? "needs-labels" : leftAfter(fix, edits, rows);
     const isReplaced = needsLabels || leaves === "replacement";
 
     return {
@@ -68,6 +70,12 @@ interface EditRoles {
 /**
  * The edits that avoid a replacement only work together, so they get one kind. If normalizing avoids it too,
  * they are its alternative, and so include the edits for all its keys.
+ *
+ * | The forcing keys     | Their edits     | The edit of another type mismatch |
+ * |----------------------|-----------------|-----------------------------------|
+ * | `"3"` to `3`         | `workaround`    | `workaround`                      |
+ * | `"GOLD"` to `"gold"` | `if-unintended` | `if-unintended`                   |
+ * | `"east"` to `"west"` | `if-unintended` | `workaround` of an aside          |
  */
 function editRoles({ edits }: PairFix, { kind, noise }: Normalizing): EditRoles {
   const forcing = edits.filter(({ forcesReplace }) => forcesReplace);
