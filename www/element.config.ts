@@ -4,6 +4,7 @@ import { defineConfig } from "vite";
 import { withPolicyFallback } from "./build/lit-policy.js";
 import { withNotices } from "./build/notices.js";
 import { path } from "./build/paths.js";
+import { withoutPreloadHelper } from "./build/preload.js";
 import { withSharedModules } from "./build/shared-modules.js";
 import { withoutSinks } from "./build/sinks.js";
 import { CHECKS, TARGETS } from "./build/targets.js";
@@ -13,7 +14,8 @@ export default defineConfig({
   root: path("."),
   publicDir: false,
   plugins: [
-    withWorker(),
+    withWorker({ isElement: true }),
+    withoutPreloadHelper(),
     withPolicyFallback(),
     withSharedModules("module-text.js", "cloudformation-schemas.js", "provider-facts.js"),
     withoutSinks(),

@@ -24,6 +24,10 @@ export const withOthers = (report: PlainReport): readonly Resource[] =>
     ? [...report.resources, ...report.drift, ...report.outputs, ...(report.declarations ?? [])]
     : resourcesOf(report);
 
+/** Whether a wrapper was removed from a document, or its shape was aligned with the other's. */
+export const isUnwrapped = ({ diagnostics }: PlainReport): boolean =>
+  diagnostics.some(({ code }) => code === "wrapper-skipped" || code === "shapes-aligned");
+
 export const spellingsOf = (report: PlainReport): readonly ValueChange[] =>
   isPlan(report) ? [] : (report.spellings ?? []);
 

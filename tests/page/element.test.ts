@@ -211,7 +211,7 @@ describe("isolation from the host page", () => {
       return (window as unknown as { prevented?: boolean }).prevented;
     });
 
-  test("ignores keys and pastes until it is focused, and while another element is", () =>
+  test("handles keys and pastes only while it has the focus", () =>
     within({ body: `<input id="own"><p>text</p>${SPURIOUS}`, script: keys }, async (host) => {
       await host.title().waitFor();
       await host.page.keyboard.press("?");
@@ -221,13 +221,16 @@ describe("isolation from the host page", () => {
       await host.page.locator("#own").focus();
       await host.page.keyboard.press("F6");
       expect([await prevented(host), await host.paste("{}")]).toEqual([false, false]);
-      // Input outside any element goes to the last focused one.
-      await host.page.locator("#own").evaluate((own) => own.blur());
+      await host.element().locator("tr[tabindex]").first().focus();
+      await host.page.getByText("text", { exact: true }).click();
+      await host.page.keyboard.press("j");
+      expect([await prevented(host), await host.paste("{}")]).toEqual([false, false]);
+      await host.element().locator("tr[tabindex]").first().focus();
       await host.page.keyboard.press("j");
       expect([await prevented(host), await host.paste('{"a": 1}')]).toEqual([true, true]);
     }));
 
-  test("with two elements, keys, pastes and choices go to the last focused one", () =>
+  test("with two elements, keys, pastes and choices go to the focused one", () =>
     within({ body: SPURIOUS + REAL }, async (host) => {
       await host.title(0).waitFor();
       await host.title(1).waitFor();

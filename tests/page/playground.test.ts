@@ -1,8 +1,10 @@
 // A compact element at the width of a documentation page.
 /** @module-tag browser */
 
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { Hosts, slotted } from "../support/browser/host.js";
+import { actionsIn, fillEditor } from "../support/browser/page.js";
+import { terraformPlan } from "../support/browser/plan.js";
 
 const hosts = await Hosts.open();
 
@@ -52,4 +54,106 @@ test.each([
   const overflow = await page.locator(".differences").evaluate((each) => each.scrollWidth - each.clientWidth);
   expect(diagnosis?.height).toBeLessThan(30);
   expect(overflow).toBe(0);
+});
+
+test.each([
+  { attributes: "", width: 688 },
+  { attributes: 'type="topic"', width: 688 },
+  { attributes: "", width: 358 },
+  { attributes: 'type="topic"', width: 358 },
+])("at $width px, Reset does not move the editor $attributes", async ({ attributes, width }) => {
+  const page = await playground(attributes, DOCUMENTS, width);
+  const editor = page.locator("#new-field");
+  const top = () => editor.evaluate((each) => each.getBoundingClientRect().top + scrollY);
+  const before = await top();
+
+  await fillEditor(editor, '{ "replicas": 7 }');
+  await page.getByRole("button", { name: "Reset" }).waitFor();
+  expect(await top()).toBe(before);
+});
+
+test("a bar that has only its buttons takes no line of its own", async () => {
+  const page = await playground("");
+  const topOf = async (selector: string) => (await page.locator(selector).boundingBox())?.y ?? Number.NaN;
+  expect(await topOf(".options")).toBeLessThanOrEqual(await topOf("#options"));
+
+  await page.locator("why-replace").evaluate((element) => element.setAttribute("type", "topic"));
+  await page.locator("#type").waitFor();
+  expect(await topOf(".options")).toBeGreaterThan(await topOf("#options"));
+});
+
+test("only the reader's plan has a way back to the documents", async () => {
+  const authors = await playground("", { plan: terraformPlan() });
+  expect(await authors.getByRole("button", { name: "Back to the documents" }).count()).toBe(0);
+
+  const host = await hosts.show({ body: slotted(DOCUMENTS, "compact") });
+  await host.page.locator("tr[tabindex]").first().focus();
+  await host.paste(terraformPlan());
+  await host.page.getByRole("button", { name: "Back to the documents" }).click();
+  await host.page.locator("#old-field").waitFor();
+});
+
+describe("with rules-applied", () => {
+  const EQUATED = { ...DOCUMENTS, rules: { "*": { replicas: ["integer", "immutable"] } } };
+
+  test("Normalize turns a replacement into no change, and Undo restores it", async () => {
+    const page = await playground("rules-applied");
+    const tones = async () => ({
+      banner: await page.locator(".verdict.destroy").count(),
+      rows: await page.locator("tbody.row.destroy").count(),
+      editor: await page.locator("#new-field .destroy").count(),
+    });
+    await expect.poll(tones).toEqual({ banner: 1, rows: 1, editor: 1 });
+    expect(await page.locator(".remedy").count()).toBe(0);
+
+    await page.getByRole("button", { name: "Normalize" }).click();
+    await expect.poll(() => actionsIn(page.locator("why-replace"))).toEqual(["no-op"]);
+    await expect.poll(tones).toEqual({ banner: 0, rows: 0, editor: 0 });
+
+    await page.getByRole("button", { name: "Undo" }).click();
+    await expect.poll(tones).toEqual({ banner: 1, rows: 1, editor: 1 });
+  });
+
+  test("a row does not offer a rule that is a guess", async () => {
+    const documents = { ...DOCUMENTS, old: { replicas: 6, size: 1 }, new: { size: 1 } };
+    const page = await playground('rules-applied old-is="inputs"', documents);
+    expect(await page.locator("tbody.row.destroy").count()).toBe(1);
+    expect(await page.getByRole("button", { name: "Normalize" }).count()).toBe(0);
+  });
+
+  test("in a reordered list, only the row of the order offers its rule", async () => {
+    const [http, admin] = [
+      { name: "http", port: 80 },
+      { name: "admin", port: 443 },
+    ];
+    const documents = { old: { ports: [http, admin] }, new: { ports: [{ ...admin, port: 8443 }, http] } };
+    const page = await playground("rules-applied", documents);
+
+    const offering = page.locator("tbody.row", { has: page.getByRole("button", { name: "Normalize" }) });
+    expect(await page.locator("tbody.row").count()).toBe(2);
+    expect(await offering.getAttribute("data-path")).toBe("ports");
+  });
+
+  test("a precomputed, read-only row names its rule, without a worker", async () => {
+    const { compare } = await hosts.load();
+    const precomputed = compare(EQUATED.old, EQUATED.new, { rules: EQUATED.rules });
+    const page = await playground("rules-applied readonly", { ...EQUATED, precomputed });
+
+    expect(await actionsIn(page.locator("why-replace"))).toEqual(["no-op"]);
+    expect(await page.locator(".rule code").allInnerTexts()).toEqual(["integer"]);
+    expect(page.workers()).toEqual([]);
+  });
+
+  test("the verdict follows the property, which Reset leaves alone", async () => {
+    const page = await playground("", EQUATED);
+    const element = page.locator("why-replace");
+    await fillEditor(page.locator("#new-field"), '{ "replicas": 7 }');
+    await element.evaluate((each) => Object.assign(each, { rulesApplied: true }));
+
+    await page.getByRole("button", { name: "Reset" }).click();
+    await expect.poll(() => actionsIn(element)).toEqual(["no-op"]);
+
+    await element.evaluate((each) => Object.assign(each, { rulesApplied: false }));
+    await expect.poll(() => actionsIn(element)).toEqual(["replace", "no-op"]);
+  });
 });

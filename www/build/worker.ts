@@ -1,4 +1,5 @@
 import { build, type Plugin } from "vite";
+import { withoutAppliedRules } from "./applied-rules.js";
 import { withShortKeywords } from "./keywords.js";
 import { compiled, path } from "./paths.js";
 import { withoutSinks } from "./sinks.js";
@@ -14,26 +15,27 @@ const FILES: Readonly<Record<string, string>> = {
 
 const CORE: Plugin = { name: "core", enforce: "pre", resolveId: (id) => FILES[id] ?? null };
 
-/** Provides `virtual:worker`, the bundled worker as a string. */
-export function withWorker(): Plugin[] {
+/** Provides `virtual:worker`, the bundled worker as a string. Also returns the plugins that it is built with. */
+export function withWorker({ isElement = false } = {}): Plugin[] {
+  const shared = () => [CORE, withShortKeywords(), ...(isElement ? [] : [withoutAppliedRules()])];
   const worker: Plugin = {
     name: "worker",
     enforce: "pre",
     resolveId: (id) => (id === WORKER ? `\0${id}` : null),
     load: async (id) =>
-      id === `\0${WORKER}` ? `export default ${JSON.stringify(await workerText())};` : null,
+      id === `\0${WORKER}` ? `export default ${JSON.stringify(await workerText(shared()))};` : null,
   };
-  return [CORE, withShortKeywords(), worker];
+  return [...shared(), worker];
 }
 
 /** Builds a classic script, because module workers cannot load from a blob on `file:` or in a sandbox. */
-async function workerText(): Promise<string> {
+async function workerText(plugins: Plugin[]): Promise<string> {
   const result = await build({
     configFile: false,
     root: path("."),
     publicDir: false,
     logLevel: "warn",
-    plugins: [CORE, withShortKeywords(), withoutSinks()],
+    plugins: [...plugins, withoutSinks()],
     build: {
       target: "es2022",
       write: false,

@@ -64,7 +64,7 @@ export class ExportController {
   constructor(
     private readonly context: Context,
     private readonly untriedNew: () => string | undefined,
-    private readonly assumption: () => RichText,
+    private readonly assumption: () => RichText | undefined,
   ) {}
 
   get kinds(): readonly ExportKind[] {

@@ -8,8 +8,9 @@ import { isAssumedMutable } from "../rules/mutability.js";
 
 /** May be empty. */
 export function assumptionOf(rules: RuleEditor, pair: PairResult, detail: ResourceDetail): RichText {
-  if (rules.context.analysis.isSaved) return assumptionInReport(detail.resource, pair.conclusion);
-  if (!mayAssumeSilently(pair.conclusion)) return [];
+  const conclusion = pair.appliedConclusion ?? pair.conclusion;
+  if (rules.context.analysis.isSaved) return assumptionInReport(detail.resource, conclusion);
+  if (!mayAssumeSilently(conclusion)) return [];
 
   const updated = detail.rows.items.filter((row) => row.effect?.kind === "update" && !row.isEngineKey);
   const { length } = updated.filter((row) => isAssumedMutable(rules, row));
@@ -19,8 +20,9 @@ export function assumptionOf(rules: RuleEditor, pair: PairResult, detail: Resour
   return [`${subject} assumed to be mutable.`];
 }
 
-/** The same for the result that the page shows. */
-export function shownAssumption(rules: RuleEditor): RichText {
+/** The same for an export. Undefined if the page shows applied rules, because an export is as written. */
+export function shownAssumption(rules: RuleEditor): RichText | undefined {
   const { result, detail } = rules.context.analysis;
+  if (result?.pair?.appliedConclusion) return undefined;
   return result?.pair && detail ? assumptionOf(rules, result.pair, detail) : [];
 }
