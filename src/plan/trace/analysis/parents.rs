@@ -41,6 +41,12 @@ impl ReviewedPlan {
         all.take(MAX_PARENTS).map(|(parent, property)| self.parent_link(index, parent, property)).collect()
     }
 
+    /// Whether a resource is in the cascade of another. Without references, an ID that becomes unknown shows it.
+    pub fn is_dependent(&self, index: ChangeId) -> bool {
+        let holds_changing_id = |attribute| !self.held_owners(index, attribute).is_empty();
+        self.roots[index] != index || self.causal_attributes(index).iter().any(holds_changing_id)
+    }
+
     /// The link from a parent. Its kind is that of the dependency through `property`, or else of the first one.
     fn parent_link(&self, index: ChangeId, parent: ChangeId, property: Option<String>) -> Link {
         let edges = self.inputs.graph.used(index).filter(|(used, _)| *used == parent);

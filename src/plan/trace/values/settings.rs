@@ -44,7 +44,9 @@ impl ReviewedPlan {
     }
 
     /// Whether a string contains the ID or ARN of another object that one of these actions destroys, and so must change.
-    /// The resource's own ID does not count: a bucket shares it with its access block, and does not refer to that.
+    ///
+    /// A bucket and its access block have the same ID, but only the access block refers to the other. So the
+    /// root of a cascade skips a replaced object that has its own ID.
     pub fn has_lost_id(&self, index: ChangeId, text: &str, actions: &[Action]) -> bool {
         let is_lost = |index: &ChangeId| matches!(self.happens(*index), Action::Replace | Action::Delete);
         let ids = self.values.lost_ids.get_or_init(|| {
@@ -54,7 +56,10 @@ impl ReviewedPlan {
 
         let own = LazyCell::new(|| self.old_ids(index));
         ids.iter().take(SEARCHED * ATTRIBUTES.identities.len()).any(|(other, id)| {
-            actions.contains(&self.happens(*other)) && has_segment(text, id) && !own.contains(id)
+            let action = self.happens(*other);
+            let may_be_dependent =
+                || action == Action::Replace && own.contains(id) && !self.is_dependent(index);
+            *other != index && actions.contains(&action) && has_segment(text, id) && !may_be_dependent()
         })
     }
 
