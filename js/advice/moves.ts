@@ -29,6 +29,12 @@ export const OTHER_PROVIDER =
 const UNRELATED =
   "Skip this if they are unrelated: the new resource would take over the old object and its data.";
 
+/** Such as `subnet_id` or `target_group_arns[0]`. An ID that the user chooses is still a good key. */
+const ID_ATTRIBUTE = /_(id|arn)(s\[\d+\])?$/;
+
+const UNKNOWN_KEYS =
+  "Keys must be known before apply, so if Terraform creates these IDs, key by a name instead.";
+
 const sourceDeclaredText = (cli: string): string =>
   `Use ${code(`${cli} state mv`)}: a \`moved\` block is rejected while the old resource is declared.`;
 
@@ -69,7 +75,7 @@ export const MOVES = {
   ShiftedWithKeys: ({ attribute, moves, outcome }, { tool, target }) =>
     withOutcome(outcome, {
       text: `Replace \`count\` with \`for_each\`, keyed by the value of ${code(attribute)}, and add \`moved\` blocks to keep the existing objects.`,
-      cost: "Update references that use an index.",
+      cost: sentences(ID_ATTRIBUTE.test(attribute) && UNKNOWN_KEYS, "Update references that use an index."),
       snippets: tool.moveInState && tool.move?.(target, moves),
     }),
   Shifted: ({ moves, destroyed, isInsertion, outcome }, { tool, target }) =>

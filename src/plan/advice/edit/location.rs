@@ -2,11 +2,11 @@
 
 use super::current_value::{current_value, fits_in_sentence};
 use crate::model::address::module_of;
-use crate::model::{ConfigSyntax, instances};
+use crate::model::{ConfigSyntax, Truth, instances};
 use crate::plan::advice::attributes::{ChangedAttributes, Selection};
 use crate::plan::advice::situation::{Edit, EditedInput, ValueSource};
-use crate::plan::trace::{ChangeId, ReviewedPlan, traced_argument};
-use crate::schema::{Action, EditSource, PropertyForm};
+use crate::plan::trace::{CausalAttribute, ChangeId, Diagnosis, ReviewedPlan, traced_argument};
+use crate::schema::{Action, ChangeKind, EditSource, PropertyForm};
 use json_diff::path::Path;
 
 /// Each instance is compared with the others only up to this number.
@@ -59,10 +59,21 @@ pub fn locate(selected: &Selection, paths: &[Path], edit: &mut Edit) {
         && !module_of(&change.address).is_empty();
 
     let has_index = instances(&change.address).iter().any(|key| !key.is_empty() && !key.contains('"'));
-    edit.may_be_shifted = has_index && changed.plan.is_partial(change);
+    let has_other_value = selected.attributes.iter().any(|each| becomes_another_value(changed, each));
+    edit.may_be_shifted = has_index && has_other_value && changed.plan.is_partial(change);
     edit.is_per_instance = is_shared;
     edit.is_sole_instance = is_shared && is_sole_instance(changed.plan, changed.index, paths);
     edit.is_literal &= !is_shared;
+}
+
+/// Whether a value gives way to a different one, as it does when a list shifts. An equivalent value, an added
+/// one and a removed one do not suggest a shift.
+fn becomes_another_value(changed: &ChangedAttributes, attribute: &CausalAttribute) -> bool {
+    let sides = changed.reviewed.documents.sides();
+    let has_both_values = attribute.difference.kind == ChangeKind::Update
+        && sides.iter().all(|side| side.is_unset(attribute.path()) != Truth::Yes);
+
+    has_both_values && !attribute.is_spurious() && attribute.diagnosis != Diagnosis::Similar
 }
 
 /// Advice is printed once for all instances with the same change, so only without those can it speak of "this instance".
