@@ -36,7 +36,8 @@ export const REVIEWS = {
     reading: `The configuration does not set ${namesIn(properties)}, so the provider supplies a value that may affect security.`,
     text: "Set the value that you want explicitly.",
   }),
-  SecurityUnknown: (situation, context) => unknownWording(situation.properties, situation, context),
+  SecurityUnknown: (situation, context) =>
+    unknownWording({ properties: situation.properties, ignorable: [] }, situation, context),
   SecurityUnset: ({ properties }) => ({
     reading: unsetReading(namesIn(properties)),
     text: "Check the audit log for what set it, because it may affect security.",

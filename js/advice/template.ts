@@ -1,8 +1,8 @@
 // The input and output types of templates.
 
-import type { Advice, FixedProperty, Situation } from "../generated/types.js";
+import type { Advice, Edit, FixedProperty, Situation } from "../generated/types.js";
 import type { Prose, Snippet } from "../model/fix.js";
-import { code, namesIn } from "../text/phrases.js";
+import { code, namesIn, sentences } from "../text/phrases.js";
 import {
   type AdviceTarget,
   AVOID_UNKNOWN,
@@ -53,14 +53,22 @@ export const hasAssumedIndex = (properties: readonly FixedProperty[]): boolean =
 export const unsetReading = (names: string): string =>
   `Unless you removed ${names}, the service or the provider set the value in state.`;
 
-export const unknownWording = (
-  properties: readonly FixedProperty[],
+/** `ignorable` has the paths that may be ignored if the provider computes the value. */
+export function unknownWording(
+  { properties, ignorable }: Pick<Edit, "properties" | "ignorable">,
   value: UnknownValue,
   { tool, target }: AdviceContext,
-): Prose =>
-  tool.unknownAdvice?.(target, namesIn(properties), value) ?? {
+): Prose {
+  const prose = tool.unknownAdvice?.(target, namesIn(properties), value) ?? {
     reading: `The value of ${namesIn(properties)} is not known until apply.`,
     text: value.canTarget
       ? "Deploy the source of the value first, to see whether it really changes."
       : AVOID_UNKNOWN,
   };
+  if (!value.mayBeComputed) return prose;
+
+  const ignore = ignoreOptionText(ignorable, tool);
+  const step = `give each instance its old value${ignore && `, or add ${ignore}`}`;
+  const computed = `If the resource does not set it, the provider computes it: ${step}.`;
+  return { ...prose, more: sentences(prose.more, computed) };
+}

@@ -4,10 +4,14 @@
 //
 //   random_password.db             Set `length = 16`.
 //   module.app.random_password.db  Restore `length` to `16`. If an edit changed it, undo that edit.
+//
+// The same holds if a Terraform plan shows a reference, which an assignment would replace with a literal:
+//
+//   length = var.size              Restore `length` to `16` (it comes from `var.size`). If an edit changed it, …
 
 import type { Edit } from "../generated/types.js";
 import type { Prose } from "../model/fix.js";
-import { type Syntax, YAML } from "../text/literals.js";
+import { HCL, type Syntax, YAML } from "../text/literals.js";
 import { code, codeList, pathOf } from "../text/phrases.js";
 import { capitalize, joined } from "../text/strings.js";
 import {
@@ -17,16 +21,31 @@ import {
   inputName,
   isElement,
   MAX_INLINE_LENGTH,
+  placeText,
   withinDepth,
 } from "./edit.js";
 import type { AdviceContext, Wording } from "./template.js";
 
-export function undoing(edit: Edit, context: AdviceContext, prose: (phrases: EditPhrases) => Prose): Wording {
+interface UndoOptions {
+  /** Whether the prose has its own condition on what changed the expression's result. */
+  hasCondition?: boolean;
+}
+
+export function undoing(
+  edit: Edit,
+  context: AdviceContext,
+  prose: (phrases: EditPhrases) => Prose,
+  { hasCondition = false }: UndoOptions = {},
+): Wording {
   const isPlaceUnknown = edit.isInUnseenModule || edit.input !== null || context.target.isExternal;
-  if (!isPlaceUnknown) return editing(edit, context, prose);
+  const hasExpression = edit.hasReference && context.tool.syntax === HCL;
+  if (!isPlaceUnknown && !hasExpression) return editing(edit, context, prose);
 
   const targets = targetsOf(edit, context.tool.syntax ?? YAML);
-  const undo = `${targetText(targets)}. ${conditionalUndo(targets, edit, context)}`;
+  const goal = targetText(targets) + (isPlaceUnknown ? "" : placeText(edit, context.externalModule));
+  const needsCondition = isPlaceUnknown || !hasCondition;
+  const undo = needsCondition ? `${goal}. ${conditionalUndo(targets, edit, context)}` : goal;
+
   return editing({ ...edit, isLiteral: false }, context, (phrases) =>
     prose(assignsNoValue(edit) ? phrases : { ...phrases, set: undo, restore: undo }),
   );

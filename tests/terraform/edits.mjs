@@ -140,6 +140,13 @@ const VALUES = [
     advice: /`triggers_replace = ""`/,
   },
   {
+    name: "a reference that becomes another",
+    before: { "local.near": '"north"', "local.far": '"south"', [A]: "local.near" },
+    edit: { [A]: "local.far" },
+    advice: /Restore `triggers_replace` to `"north"` \(it comes from `local.far`\)\. If an edit changed it/,
+    never: /`triggers_replace = /,
+  },
+  {
     name: "a variable that is passed through",
     before: { "var.name": '"shop"', [A]: "var.name", [B]: suffixed("var.name", "logs") },
     edit: { "var.name": '"store"' },

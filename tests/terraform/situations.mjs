@@ -262,7 +262,7 @@ export const SITUATIONS = [
   },
   {
     name: "one of several with another value",
-    manual: { advice: /= "b"` for this instance only/, from: '"c"', to: '"b"' },
+    manual: { advice: /to `"b"` for this instance only/, from: '"c"', to: '"b"' },
     before: `resource "terraform_data" "site" {
   for_each         = { eu = "a", us = "b" }
   triggers_replace = each.value

@@ -3,7 +3,7 @@
 use super::ignore_paths::{ignored_property, is_addressable};
 use super::situation::{Advice, Edit, Situation};
 use super::subject::{MAX_PROPERTIES, Subject, is_named};
-use crate::model::{ATTRIBUTES, ResourceChange, Section, Truth, WrittenResource};
+use crate::model::{ATTRIBUTES, ResourceChange, Section, Truth};
 use crate::plan::trace::{
     CausalAttribute, ChangeId, Diagnosis, InputChange, ReviewedPlan, is_named_by_step, is_replaced_by_option,
     with_ids,
@@ -99,6 +99,20 @@ impl<'p> ChangedAttributes<'p> {
         Some(changed)
     }
 
+    /// The part of the attributes that passes a test, for the rules to advise on by itself.
+    pub fn part(&self, test: &dyn Fn(&CausalAttribute) -> bool) -> ChangedAttributes<'p> {
+        let attributes = self.matching(test);
+        ChangedAttributes {
+            subject: self.subject,
+            reviewed: Rc::clone(&self.reviewed),
+            has_too_many: attributes.len() > MAX_PROPERTIES,
+            attributes,
+            guarded: self.guarded.clone(),
+            editable: self.editable.iter().copied().filter(|attribute| test(attribute)).collect(),
+            full_restoration: OnceCell::new(),
+        }
+    }
+
     /// `None` if no attribute is selected.
     pub fn select(&self, is_selected: &dyn Fn(&CausalAttribute) -> bool) -> Option<Selection<'_>> {
         Selection::new(self, self.matching(is_selected))
@@ -124,6 +138,20 @@ impl<'p> ChangedAttributes<'p> {
         let Some(facts) = &self.reviewed.type_facts else { return false };
         // Do not count a derived attribute such as `tags_all` as read-only, because its fix can name `tags`.
         !ATTRIBUTES.derived.contains_key(&path.first_name()) && facts.is_read_only(path)
+    }
+
+    /// Whether nothing shows that an unknown value comes from the configuration. A trigger, an element and a
+    /// map entry always do.
+    fn may_compute(&self, attribute: &CausalAttribute) -> bool {
+        let path = attribute.path();
+        let is_member = matches!(path.0.last(), Some(Step::Index(_)))
+            || self.change.printed.unknown_map_entries.iter().any(|entry| entry.contains(path));
+        let is_trigger = attribute.difference.is_property_in(&ATTRIBUTES.triggers);
+        if is_member || is_trigger || is_configured(self.change, path) {
+            return false;
+        }
+
+        self.reviewed.type_facts.as_ref().is_none_or(|facts| facts.may_compute(path))
     }
 
     fn was_null(&self, attribute: &CausalAttribute) -> bool {
@@ -327,6 +355,16 @@ impl<'a> Selection<'a> {
         self.attributes.iter().all(|attribute| attribute.is_spurious())
     }
 
+    /// Whether unknown values force a replacement that may come from the provider alone. In a dependent, they
+    /// more likely come from its cascade.
+    pub fn may_be_computed(&self) -> bool {
+        let changed = self.changed;
+        changed.change.tool.plans_state
+            && changed.is_replaced()
+            && !changed.plan.is_dependent(changed.index)
+            && self.attributes.iter().all(|attribute| changed.may_compute(attribute))
+    }
+
     /// The paths that the tool can address.
     pub fn properties(&self) -> Vec<FixedProperty> {
         let mut properties = Vec::new();
@@ -489,16 +527,19 @@ fn may_be_masked_unknown(change: &ResourceChange, attribute: &CausalAttribute) -
 
 /// Beside a known change, unknown values that are not visibly configured are usually computed.
 fn is_probably_computed(change: &ResourceChange, attribute: &CausalAttribute) -> bool {
-    let is_configured = |written: &WrittenResource| {
-        (1..=attribute.path().0.len()).any(|length| written.has_attribute(&attribute.path().0[..length]))
-    };
     // An unknown value can be an output if the tool plans the whole state, or in the text of Pulumi's
     // `replace` step, which lists outputs among the inputs.
     let may_have_outputs = change.tool.plans_state || change.has_unmarked_cause();
     attribute.is_unknown()
         && !attribute.difference.forces_replace
         && may_have_outputs
-        && !change.written.as_ref().is_some_and(|written| is_configured(written))
+        && !is_configured(change, attribute.path())
+}
+
+/// Whether the input shows that the configuration sets the attribute at or around a path.
+fn is_configured(change: &ResourceChange, path: &Path) -> bool {
+    let Some(written) = &change.written else { return false };
+    (1..=path.0.len()).any(|length| written.has_attribute(&path.0[..length]))
 }
 
 pub fn push_new<T: PartialEq>(list: &mut Vec<T>, item: T) {

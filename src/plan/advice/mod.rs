@@ -7,6 +7,7 @@ mod attributes;
 mod components;
 mod edit;
 mod ignore_paths;
+mod lossy_update;
 mod ordinary;
 mod plan_advice;
 mod rank;

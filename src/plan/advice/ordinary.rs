@@ -3,14 +3,17 @@
 use super::situation::{Advice, Situation};
 use crate::plan::impact::assess;
 use crate::plan::trace::{ChangeId, ReviewedPlan};
-use crate::schema::{Action, DataLoss, FixWhen, PlanCause};
+use crate::schema::{Action, DataLoss, FixKind, FixWhen, PlanCause};
 
-/// Whether advice only takes back a changed or added value, in an update that puts nothing at risk.
+/// Whether advice only takes back a changed or added value, whose update puts nothing at risk.
 pub fn is_needless(plan: &ReviewedPlan, advice: &Advice) -> bool {
     let destroys_dependent =
         || plan.affects(advice.change).listed.iter().any(|dependent| is_destruction(dependent.action));
+    // Beside a loss, the undo of another attribute is needless too, but the advice to review one is not.
+    let undoes_other_edit = advice.is_beside_loss && advice.kind != FixKind::Review;
+
     only_undoes_edit(advice)
-        && is_lossless_update(plan, advice.change)
+        && (undoes_other_edit || is_lossless_update(plan, advice.change))
         && !(plan.is_destructive() && destroys_dependent())
 }
 

@@ -31,12 +31,14 @@ fn is_supported(subject: &Subject, kind: FixKind) -> bool {
     }
 }
 
-/// Whether advice from an earlier rule excludes a later one's. Of each kind, a resource gets only the first.
+/// Whether advice from an earlier rule excludes a later one's. Of each kind, a resource gets only the first,
+/// or one for the attributes that lose data and one for the others.
 fn suppresses(earlier: &Advice, later: &Advice) -> bool {
     // Advice to delete first also excludes a migration. Both arise only for a rotated
     // secret, which needs none.
     let is_rotation = (earlier.kind, later.kind) == (FixKind::DeleteFirst, FixKind::Migrate);
-    earlier.change == later.change && (earlier.kind == later.kind || is_rotation)
+    let has_same_subject = earlier.change == later.change && earlier.is_beside_loss == later.is_beside_loss;
+    has_same_subject && (earlier.kind == later.kind || is_rotation)
 }
 
 /// Whether a certain fix makes another rule's guess needless.
@@ -50,14 +52,20 @@ fn supersedes(fix: &Advice, guess: &Advice) -> bool {
 }
 
 /// A recommended fix stands alone. Otherwise, the best way to undo the change goes with the ways to make it.
+/// If an update loses data, the best advice on its other attributes follows.
 fn mark_primary(plan: &ReviewedPlan, ranked: &mut [Advice]) {
     let can_lead = |advice: &Advice| advice.kind != FixKind::Protect && !is_needless(plan, advice);
     let first = |when| ranked.iter().position(|each| each.when == when && can_lead(each));
     let recommended = first(FixWhen::Recommended);
     let lead = recommended.or_else(|| first(FixWhen::IfUnintended));
+    let lead_change = lead.map(|lead| ranked[lead].change);
+    let beside_loss = ranked
+        .iter()
+        .position(|each| each.is_beside_loss && Some(each.change) == lead_change && can_lead(each));
+
     for (position, advice) in ranked.iter_mut().enumerate() {
         let is_way_to_proceed = recommended.is_none() && advice.when == FixWhen::IfIntended;
-        advice.primary = lead == Some(position) || is_way_to_proceed;
+        advice.primary = [lead, beside_loss].contains(&Some(position)) || is_way_to_proceed;
         // Always point out a possible rename or a change that will recur, which the user cannot know about.
         advice.notable |= advice.recurring || advice.kind == FixKind::Move;
     }

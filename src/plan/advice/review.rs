@@ -10,11 +10,18 @@ use crate::schema::FixWhen;
 pub fn restrict_to_questions(changed: &ChangedAttributes, advice: &mut [Advice]) {
     let unfit = advice.iter_mut().filter(|each| !suits_review(changed, each));
     for (position, each) in unfit.enumerate() {
-        each.is_for_questions = true;
         if position == 0 {
-            each.undo = complete_undo(changed);
+            print_complete_undo(changed, each);
+        } else {
+            each.is_for_questions = true;
         }
     }
+}
+
+/// Has a review print an undo of all the attributes in place of this advice, or nothing if there is none.
+pub fn print_complete_undo(changed: &ChangedAttributes, advice: &mut Advice) {
+    advice.is_for_questions = true;
+    advice.undo = complete_undo(changed);
 }
 
 fn suits_review(changed: &ChangedAttributes, advice: &Advice) -> bool {

@@ -93,7 +93,7 @@ situations! {
     SecurityDrift { properties: Vec<FixedProperty>, conflict: Option<String>, forces_replace: bool } => Review,
     SecondOwner { properties: Vec<FixedProperty>, conflict: String } => Review,
     SecurityDefault { properties: Vec<FixedProperty> } => Review,
-    SecurityUnknown { properties: Vec<FixedProperty>, source: Option<ValueSource>, may_be_deferred: bool, can_target: bool } => Review,
+    SecurityUnknown { properties: Vec<FixedProperty>, source: Option<ValueSource>, may_be_deferred: bool, may_be_computed: bool, can_target: bool } => Review,
     SecurityUnset { properties: Vec<FixedProperty> } => Review,
     SecurityAdded { properties: Vec<FixedProperty>, can_ignore: bool } => Review,
 
@@ -125,7 +125,7 @@ situations! {
     Unset { edit: Edit, conflict: Option<String> } => Keep,
     EachRun { edit: Edit } => Keep,
     GeneratedName { edit: Edit, is_timestamp: bool } => Keep,
-    Unknown { edit: Edit, source: Option<ValueSource>, may_be_deferred: bool, can_target: bool } => Keep,
+    Unknown { edit: Edit, source: Option<ValueSource>, may_be_deferred: bool, may_be_computed: bool, can_target: bool } => Keep,
     NewSource { edit: Edit, source: String } => Keep,
     CollectionType { edit: Edit } => Keep,
     Lookup { edit: Edit } => Keep,
@@ -182,6 +182,9 @@ pub struct Advice {
     pub change: ChangeId,
     #[serde(skip)]
     pub priority: Priority,
+    /// Whether the update loses data, but not by the attributes that this advice is about.
+    #[serde(skip)]
+    pub is_beside_loss: bool,
 }
 
 impl Advice {
@@ -269,7 +272,7 @@ pub struct Edit {
     pub is_in_unseen_module: bool,
     /// Whether no other instance has the same change.
     pub is_sole_instance: bool,
-    /// Whether the instance has an index, and the input is too partial to rule out that its list has shifted.
+    /// Whether an indexed instance gets another value, and the input is too partial to rule out a shifted list.
     pub may_be_shifted: bool,
     /// Whether the values can be copied into the configuration as they are.
     pub is_literal: bool,
@@ -374,7 +377,7 @@ impl Redact for StringDifference {
 }
 
 crate::secrets::redact_fields! {
-    Advice: situation kind when recurring grade primary notable resource external_module remaining change priority is_for_questions undo;
+    Advice: situation kind when recurring grade primary notable resource external_module remaining change priority is_beside_loss is_for_questions undo;
     AdvisedResource: address r#type name module action is_external;
     TypeConversion: values is_literal is_in_collection is_shared snippet in_string source;
     ConvertedValue: label old_type recorded;

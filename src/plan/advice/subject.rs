@@ -127,6 +127,7 @@ impl<'p> Subject<'p> {
             remaining: Vec::new(),
             change: self.index,
             priority: Priority::Normal,
+            is_beside_loss: false,
         }
     }
 }

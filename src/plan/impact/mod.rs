@@ -75,6 +75,21 @@ pub fn assess(plan: &ReviewedPlan, id: ChangeId) -> Option<Assessed> {
     Some((impact, stake))
 }
 
+/// The settings by which an update deletes data, or may, as dotted paths without indexes.
+pub fn lossy_settings(plan: &ReviewedPlan, id: ChangeId) -> Vec<&'static str> {
+    let change = &plan.changes()[id];
+    let resource_type = ResourceType::get(change.tool, &change.r#type);
+    if plan.happens(id) != Action::Update || resource_type.updates.is_empty() {
+        return Vec::new();
+    }
+
+    let settings = ResourceSettings::new(change, &resource_type, plan.resource_values(id));
+    let lossy = resource_type.updates.iter().filter(|(category, update)| {
+        update_stake(category, update, &settings).is_some_and(|stake| data_loss(&stake) != DataLoss::No)
+    });
+    lossy.map(|(_, update)| resource_type.path_of(&update.property)).collect()
+}
+
 /// The data that a policy or a retention setting deletes from the object to which it applies.
 fn stake_of_other_object(plan: &ReviewedPlan, id: ChangeId, action: Action) -> Option<(DataLoss, Stake)> {
     let of_policy = lifecycle_policy::policy_stake(plan, id, action).map(|stake| (data_loss(&stake), stake));

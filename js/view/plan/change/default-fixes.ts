@@ -52,16 +52,11 @@ export function defaultFixes({ roots: [root], dependents }: AdvisedGroup, option
   if (!isQuestion && !isRisky && isLive(root) && !primaryAdviceOf(root).some(isShown)) return [];
 
   const printed = (fixes: Fix[]) => fixes.filter((fix) => isShown(fix) && !isVerboseOnly(fix, root, options));
+  if (!isQuestion) return printed(root.fixes.flatMap(forReview));
+
+  // If an update loses data, a question gets the plain undo of that loss too, instead of a guess at its cause.
   const isLossyUpdate = action === "update" && dataRisk(root) > 0;
-  if (isQuestion && !isLossyUpdate) return printed(root.fixes);
-
-  // If an update loses data, a question gets the complete undo too: a guess may be about another attribute.
-  const reviewed = printed(root.fixes.flatMap(forReview));
-  if (!isQuestion || reviewed.some(({ when }) => when !== "if-intended")) return reviewed;
-
-  // If no undo covers every attribute, lead with the partial one, and keep the advice on the others.
-  const partialUndos = root.fixes.filter(({ kind }) => kind === "keep");
-  return [...new Set([...partialUndos, ...printed(root.fixes)])];
+  return printed(root.fixes.flatMap((fix) => (isLossyUpdate && fix.reviewText ? forReview(fix) : fix)));
 }
 
 function isVerboseOnly(

@@ -14,6 +14,7 @@ mod security;
 mod values;
 
 use super::attributes::ChangedAttributes;
+use super::lossy_update;
 use super::review::restrict_to_questions;
 use super::situation::Advice;
 use super::subject::Subject;
@@ -152,13 +153,21 @@ pub fn explain(subject: &Subject) -> Vec<Advice> {
                 return previews::rival_causes(subject).map(|advice| vec![advice]);
             }
             let attributes = ChangedAttributes::new(subject)?;
-            let mut advice = first_group(ATTRIBUTES, &|rule| rule(&attributes))?;
-            advice[0].notable = attributes.has_only_inner_mismatches();
+            if let Some(advice) = lossy_update::advise(&attributes) {
+                return Some(advice);
+            }
+            let mut advice = attribute_advice(&attributes);
             restrict_to_questions(&attributes, &mut advice);
             Some(advice)
         });
         providers::upgraded_default(subject).into_iter().chain(advice.into_iter().flatten()).collect()
     })
+}
+
+pub fn attribute_advice(attributes: &ChangedAttributes) -> Vec<Advice> {
+    let Some(mut advice) = first_group(ATTRIBUTES, &|rule| rule(attributes)) else { return Vec::new() };
+    advice[0].notable = attributes.has_only_inner_mismatches();
+    advice
 }
 
 pub fn follow_up(subject: &Subject, lead: Option<&Advice>) -> Vec<Advice> {

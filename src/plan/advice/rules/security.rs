@@ -94,10 +94,12 @@ pub fn unknown(changed: &ChangedAttributes) -> Option<Advice> {
     let named = linked.map(|source| ValueSource::of_resource(&source.change.address));
     let source = source(&selected).filter(ValueSource::is_object).or(named);
     let may_be_deferred = changed.may_be_deferred(source.as_ref());
+    let may_be_computed = source.is_none() && selected.may_be_computed();
     Some(selected.note(Situation::SecurityUnknown {
         properties: selected.properties(),
         source,
         may_be_deferred,
+        may_be_computed,
         can_target: changed.can_target(),
     }))
 }

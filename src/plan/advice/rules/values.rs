@@ -275,9 +275,16 @@ pub fn unknown(changed: &ChangedAttributes) -> Option<Advice> {
     keep(&selected, &|edit| {
         let source =
             source.map(|source| ValueSource::of_resource(&source.address)).or_else(|| edit.source.clone());
+        let may_be_computed = source.is_none() && selected.may_be_computed();
         let source = source.filter(|source| source.is_object() && edit.input.is_none());
         let may_be_deferred = changed.may_be_deferred(source.as_ref());
-        Some(Situation::Unknown { edit, source, may_be_deferred, can_target: changed.can_target() })
+        Some(Situation::Unknown {
+            edit,
+            source,
+            may_be_deferred,
+            may_be_computed,
+            can_target: changed.can_target(),
+        })
     })
 }
 

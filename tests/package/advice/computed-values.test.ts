@@ -1,0 +1,66 @@
+// An unknown value that forces replacement gets a step of its own if the provider may compute it.
+
+import { expect, test } from "vitest";
+import { type Plan, review } from "whyreplace";
+import { planText } from "../../support/plan-text.js";
+import { plan, text } from "../../support/rule-inputs.js";
+import { constant, type Values } from "../../support/scenario.js";
+
+const forcing = (name: string, old = "other") =>
+  `~ ${name} = "${old}" -> (known after apply) # forces replacement`;
+
+const saved = (expressions: Values) =>
+  plan({
+    before: { name: "a", category: "other" },
+    after: { name: "a" },
+    forces: ["category"],
+    change: { after_unknown: { category: true } },
+    expressions: { name: constant("a"), ...expressions },
+  });
+
+/** The step, and an empty string if the advice lacks it. */
+function stepOf({ resources }: Plan): string | undefined {
+  const advice = resources[0]?.fixes[0]?.text;
+  return advice && (advice.split("the provider computes it: ")[1] ?? "");
+}
+
+test.each([
+  ["plan text", text("replace", [forcing("category")])],
+  ["a saved plan that does not set it", saved({})],
+])("%s gets the step", (_, input) => {
+  expect(stepOf(input())).toBe("give each instance its old value, or add `ignore_changes = [category]`.");
+});
+
+test("a security setting is not ignored", () => {
+  const input = text("replace", [forcing("kms_key_id")], "aws_db_instance");
+  expect(stepOf(input())).toBe("give each instance its old value.");
+});
+
+test.each([
+  ["an update", text("update", ['~ category = "other" -> (known after apply)'])],
+  ["an attribute that the configuration sets", saved({ category: { references: ["local.category"] } })],
+  ["an attribute that the provider does not compute", text("replace", [forcing("vpc_id")], "aws_subnet")],
+  ["a trigger", text("replace", [forcing("triggers_replace")], "terraform_data")],
+  ["a map entry", text("replace", ["~ labels = {", `    ${forcing('"team"')}`, "  }"])],
+])("%s does not", (_, input) => {
+  expect(stepOf(input())).toBe("");
+});
+
+test("a value with a named source does not", () => {
+  const read =
+    '  # data.acme_kind.main will be read during apply\n <= data "acme_kind" "main" {\n      + id = (known after apply)\n    }\n\nPlan:';
+  const input = planText("replace", [forcing("category")]).replace("Plan:", read);
+  expect(stepOf(review(input))).toBe("");
+});
+
+test("a dependent does not", () => {
+  const root = `  # acme_net.main must be replaced\n-/+ resource "acme_net" "main" {\n      ~ id = "net-0a1b2c3d" -> (known after apply)\n      ~ range = "a" -> "b" # forces replacement\n    }\n\nPlan:`;
+  const input = planText("replace", [forcing("network", "net-0a1b2c3d"), forcing("category")]).replace(
+    "Plan:",
+    root,
+  );
+
+  const { resources, causes } = review(input);
+  expect(causes.flatMap(({ affects }) => affects)).toEqual([0]);
+  expect(resources[0]?.fixes.filter((fix) => fix.text.includes("provider computes"))).toEqual([]);
+});

@@ -1,0 +1,87 @@
+// Advice neither replaces a reference with a literal, nor ignores one whose object is destroyed.
+
+import { describe, expect, test } from "vitest";
+import { type Fix, type Plan, review } from "whyreplace";
+import { planOf, replaced } from "../../support/plans.js";
+import { text } from "../../support/rule-inputs.js";
+import { constant, reviewScenario, type Values } from "../../support/scenario.js";
+
+const leadOf = ({ resources }: Plan): Fix | undefined => resources[0]?.fixes[0];
+
+describe("an undo", () => {
+  const undoOf = (zone: Values) =>
+    leadOf(
+      reviewScenario({
+        before: { zone: "b" },
+        after: { zone: "a" },
+        forces: ["zone"],
+        expressions: { zone },
+      }),
+    );
+
+  test.each([
+    ["one reference", ["local.primary_zone"]],
+    ["two references", ["var.region", "var.letter"]],
+    ["a lookup", ["data.acme_zones.all.first", "data.acme_zones.all"]],
+  ])("assigns nothing in place of %s", (_, references) => {
+    const fix = undoOf({ references });
+
+    expect(fix).toMatchObject({ kind: "keep", snippets: [] });
+    expect(fix?.text).toMatchSnapshot();
+  });
+
+  test("assigns a constant", () => {
+    expect(undoOf(constant("a"))?.summary).toBe('Set `zone = "b"`.');
+  });
+
+  test("assigns a value from plan text, which shows no reference", () => {
+    expect(leadOf(text("replace", ['~ zone = "b" -> "a" # forces replacement'])())?.summary).toBe(
+      'Set `zone = "b"`.',
+    );
+  });
+});
+
+describe("a resource with the ID of its bucket", () => {
+  const ID = '"acme-access-logs"';
+  const NEW_ID = `~ id = ${ID} -> (known after apply)`;
+
+  const block = (type: string, action: "must be replaced" | "will be destroyed", ...lines: string[]) =>
+    `  # ${type}.logs ${action}\n${action === "must be replaced" ? "-/+" : "  -"} resource "${type}" "logs" {\n${lines.map((line) => `      ${line}\n`).join("")}    }\n\n`;
+  const becoming = (type: string, value: string) =>
+    block(type, "must be replaced", `~ bucket = ${ID} -> ${value} # forces replacement`, NEW_ID);
+
+  function ownKinds(type: string, ...blocks: string[]) {
+    const resource = review(blocks.join("")).resources.find((each) => each.type === type);
+    return resource?.fixes.filter(({ when }) => when === "if-unintended").map(({ kind }) => kind);
+  }
+
+  const VERSIONING = becoming("aws_s3_bucket_versioning", "(known after apply)");
+
+  test("is not told to ignore its reference to the replaced bucket", () => {
+    const bucket = becoming("aws_s3_bucket", '"acme-audit-logs"');
+    expect(ownKinds("aws_s3_bucket_versioning", bucket, VERSIONING)).toEqual(["review", "protect"]);
+  });
+
+  test("is not told to point at the deleted bucket again", () => {
+    const deleted = {
+      address: "aws_s3_bucket.logs",
+      actions: ["delete"],
+      before: `{"id": ${ID}}`,
+      after: "null",
+    };
+    const notification = {
+      ...replaced("aws_s3_bucket_notification.logs", "bucket", ID, '"acme-audit-logs"'),
+      before: `{"id": ${ID}, "bucket": ${ID}, "same": true}`,
+    };
+    const plan = JSON.parse(planOf([notification, deleted]));
+    const expressions = { bucket: { references: ["local.bucket"] } };
+    plan.configuration = { root_module: { resources: [{ address: notification.address, expressions }] } };
+
+    expect(leadOf(review(plan))?.kind).toBe("review");
+  });
+
+  test("does not make the bucket its dependent", () => {
+    const bucket = becoming("aws_s3_bucket", "(known after apply)");
+    expect(ownKinds("aws_s3_bucket", bucket, VERSIONING)?.[0]).toBe("keep");
+  });
+});
