@@ -220,13 +220,4 @@ mod tests {
             assert_eq!(equality(new, old), expected, "{new} {old}");
         }
     }
-
-    #[test]
-    fn secrets_inside_secrets_end_somewhere() {
-        let nested = |depth: usize, value: &str| {
-            format!("{}{value}{}", format!("{{{SECRET},\"value\":").repeat(depth), "}".repeat(depth))
-        };
-        assert_eq!(equality(&nested(10, "1"), &nested(9, "1")), Equality::Same);
-        assert_eq!(equality(&nested(4_000, "1"), &nested(4_000, "2")), Equality::Masked);
-    }
 }

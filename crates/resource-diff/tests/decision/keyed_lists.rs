@@ -49,7 +49,7 @@ fn exchanging_an_element_costs_as_much_as_editing_it() {
         {"a": [{"k": "x", "v": "1"}]}, {"a": [{"k": "y", "v": 1}]} => Update;
 
         rules {"a": "keyed(k)", "a[*].k": "ignore"}
-        {"a": [{"k": "x", "v": 1}]}, {"a": [{"k": "y", "v": 1}]} => NoOp;
+        {"a": [{"k": "x", "v": 1}]}, {"a": [{"k": "y", "v": 1}]} => NoOp, {"changedKeys": []};
         {"a": [{"k": "x", "v": 1}]}, {"a": [{"k": "y", "v": 2}]} => Update;
     }
 }

@@ -12,6 +12,10 @@ fn computed_is_ignored_unless_the_configuration_sets_it() {
         {"a": [1, 2]},           {"a": [1]}        => Replace;
         {"a": [{"x": 1}]},       {"a": [{}]}       => Replace;
 
+        rules {"a": ["computed", "set"]}
+        {"a": [1, 2]}, {}         => NoOp;
+        {"a": [1, 2]}, {"a": [2]} => Update;
+
         rules {"a[*].id": "computed"}
         {"a": [{"id": 1}]},        {"a": [{}]}         => NoOp;
         {"a": [{"id": {"x": 1}}]}, {"a": [{"id": {}}]} => NoOp;
@@ -164,6 +168,10 @@ fn hashed_compares_a_string_with_its_sha_256() {
             => NoOp;
         {"a": "sha256:ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"}, {"a": "abd"}
             => Update;
+
+        rules {"a": ["hashed", "trim"]}
+        {"a": "sha256:ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"}, {"a": "abc"}
+            => NoOp;
 
         rules {}
         {"a": "sha256:ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"}, {"a": "abc"}

@@ -1,5 +1,7 @@
 //! Values in Pulumi's secret wrapper.
 
+use crate::table::{Outcome, outcome};
+
 #[test]
 fn a_secret_is_compared_by_its_content() {
     table! {
@@ -10,6 +12,7 @@ fn a_secret_is_compared_by_its_content() {
         {"a": {SECRET: "x"}},           {"a": {SECRET: "y"}}          => Update;
         {"a": {SECRET: {"b": [1]}}},    {"a": {"b": [1.0]}}           => NoOp;
         {"a": {SECRET: [1]}},           {"a": [1]}                    => NoOp;
+        {"a": {SECRET: {BYTES: "/w=="}}}, {"a": {BYTES: "/w=="}}      => NoOp;
         {"a": {SECRET: {"b": 1}}},      {"a": {"b": 2}}               => Update;
         {"a": {SECRET: {"b": 1}}},      {"a": {}}                     => Update;
         {"a": {SECRET: {}}},            {"a": {"b": 1}}               => Update;
@@ -38,6 +41,9 @@ fn rules_apply_to_the_content() {
         rules {"a": "allow-extra"}
         {"a": {SECRET: {"x": 1, "y": 1}}}, {"a": {"x": 1}} => NoOp;
 
+        rules {"a": "json", "a.etag": "ignore"}
+        {"a": {SECRET: "{\"etag\": 1}"}}, {"a": "{\"etag\": 2}"} => NoOp;
+
         rules {"a.port": "integer", "a.token": "ignore", "a.user": "immutable"}
         {"a": {SECRET: {"port": "1"}}}, {"a": {"port": 1}}                    => NoOp;
         {"a": {"token": 1}},            {"a": {SECRET: {"token": 2}}}         => NoOp;
@@ -62,6 +68,11 @@ fn a_secret_object_is_refused_if_its_content_would_give_another_action() {
         {"login": {"user": 1, "password": {SECRET: 1}}}, {"login": {"user": 1, "password": {SECRET: 2}}}
             => Update;
 
+        // The list is not a secret, although it holds one.
+        rules {"users": "keyed(name)", "users[*].role": "immutable"}
+        {"users": [{"name": 1, "key": {SECRET: 1}}, {"name": 2}]},
+        {"users": [{"name": 2}, {"name": 1, "key": {SECRET: 2}}]} => Update;
+
         rules {"login": "ignore", "login.user": "optional"}
         {"login": {SECRET: {"user": 1}}}, {"login": {SECRET: {"user": 2}}} => Refused("rule-inside-secret");
 
@@ -73,4 +84,10 @@ fn a_secret_object_is_refused_if_its_content_would_give_another_action() {
         rules {"*.user": "immutable"}
         {"__internal": {SECRET: {"user": 1}}}, {"__internal": {SECRET: {"user": 2}}} => NoOp;
     }
+}
+
+#[test]
+fn secrets_that_are_nested_too_deeply_to_open_may_have_changed() {
+    let side = |value| format!(r#"{{"a": {}{value}{}}}"#, "{SECRET: ".repeat(4_000), "}".repeat(4_000));
+    assert_eq!(outcome("{}", &side(1), &side(2)), Outcome::NoOpOrUpdate);
 }

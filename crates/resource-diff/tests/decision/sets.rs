@@ -29,9 +29,9 @@ fn elements_are_compared_as_any_other_value() {
         {"a": [{"x": null}, 0]},        {"a": [0, {}]}               => Update;
         {"a": [{"__defaults": []}, 0]}, {"a": [0, {}]}               => Update;
         {"a": [[1, 2], 0]},             {"a": [0, [2, 1]]}           => Update;
-        {"a": [{SECRET: 1}, 0]},        {"a": [0, 1]}                => NoOp;
-        {"a": [{SECRET_JSON: "1"}, 0]}, {"a": [0, 1]}                => NoOp;
-        {"a": [{SECRET: 1}, 0]},        {"a": [0, {SECRET: 2}]}      => Update;
+
+        {"a": [{SECRET: 1}, {SECRET_JSON: "2"}]}, {"a": [2, 1]}           => NoOp;
+        {"a": [{SECRET: 1}, 0]},                  {"a": [0, {SECRET: 2}]} => Update;
 
         {"a": [{ASSET, "hash": "h", "path": "x"}, 0]}, {"a": [0, {ASSET, "hash": "h"}]} => NoOp;
         {"a": [{ASSET, "hash": "h"}, 0]},              {"a": [0, {ASSET, "hash": "g"}]} => Update;
@@ -131,7 +131,7 @@ fn an_unknown_element_may_be_the_missing_one() {
 
 #[test]
 fn deeply_nested_elements_are_still_compared() {
-    let side = |value| format!(r#"{{"a": [{}{value}{}]}}"#, "[".repeat(70), "]".repeat(70));
+    let side = |value| format!(r#"{{"a": [{}{value}{}]}}"#, "[".repeat(4_000), "]".repeat(4_000));
     let outcome = |old, new| outcome(r#"{"a": "set"}"#, &side(old), &side(new));
 
     assert_eq!(outcome("1", "1.0"), Outcome::NoOp);

@@ -47,6 +47,10 @@ fn elements_are_paired_as_for_the_decision() {
         {"a": [{"k": "P", "v": "8"}, {"k": "H"}]}, {"a": [{"k": "H"}, {"k": "P", "v": 8}]}
             => Update, {"mismatches": ["a[1].v"]};
         {"a": [{"k": "1"}]}, {"a": [{"k": 1}]} => Update, {"mismatches": []};
+        {"a": [{"k": "P", "v": "8"}]}, {"a": [{"k": UNKNOWN, "v": 8}]} => Update, {"mismatches": ["a[0].v"]};
+
+        rules {"tags": "keys-case-insensitive"}
+        {"tags": {"Port": "80"}}, {"tags": {"PORT": 80}} => Update, {"mismatches": ["tags.PORT"]};
     }
 }
 
