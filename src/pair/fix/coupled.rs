@@ -18,18 +18,21 @@ pub struct Coupling {
 }
 
 impl Coupling {
-    pub fn find(facts: &AppliedFacts, documents: &Documents, reverted: &[&Path]) -> Vec<Coupling> {
+    /// `kept` are the paths of the changes that are not `reverted`.
+    pub fn find(
+        facts: &AppliedFacts,
+        documents: &Documents,
+        reverted: &[&Path],
+        kept: &[&Path],
+    ) -> Vec<Coupling> {
         let at = |root: &Path| {
-            let names: BTreeSet<String> =
-                reverted.iter().filter_map(|path| Some(fold_name(keys_below(root, path).first()?))).collect();
-            let coupled = ATTRIBUTES.coupled.iter().filter(|(name, _)| names.contains(&fold_name(name)));
             let selector =
                 Path([&root.0[..], &["spec", "selector"].map(|key| Step::Key(key.to_owned()))].concat());
             let texts = [&documents.old, &documents.new]
                 .map(|side| selector.find(side).map_or("", |node| side.raw(node)));
             Coupling {
                 root: root.clone(),
-                attributes: coupled.flat_map(|(_, others)| others).map(|name| fold_name(name)).collect(),
+                attributes: coupled_attributes(&names_below(root, reverted), &names_below(root, kept)),
                 selectors: reverted.iter().any(|path| selector.contains(path)).then(|| texts.concat()),
             }
         };
@@ -49,6 +52,26 @@ impl Coupling {
             _ => false,
         }
     }
+}
+
+/// The attributes to revert with the `reverted` ones, unless a `kept` edit may need their new value, as a new
+/// DynamoDB index needs the definition of its key.
+fn coupled_attributes(reverted: &BTreeSet<String>, kept: &BTreeSet<String>) -> BTreeSet<String> {
+    let is_needed = |name: &String| {
+        ATTRIBUTES.shared.get(name).into_iter().flatten().any(|user| kept.contains(&fold_name(user)))
+    };
+
+    let coupled = ATTRIBUTES.coupled.iter().filter(|(name, _)| reverted.contains(&fold_name(name)));
+    coupled
+        .flat_map(|(_, others)| others)
+        .filter(|name| !is_needed(name))
+        .map(|name| fold_name(name))
+        .collect()
+}
+
+/// The folded names of the attributes of a root that the paths are in.
+fn names_below(root: &Path, paths: &[&Path]) -> BTreeSet<String> {
+    paths.iter().filter_map(|path| Some(fold_name(keys_below(root, path).first()?))).collect()
 }
 
 /// The keys of a path below a root; none if it is elsewhere.

@@ -246,12 +246,13 @@ fn revert_coupled(
     uses: &mut [Option<FixWhen>],
 ) {
     let Some(facts) = differences.facts else { return };
-    let reverted = values.keys().zip(&*uses).filter(|(_, usage)| **usage == Some(FixWhen::IfUnintended));
-    let couplings = Coupling::find(
-        facts,
-        &differences.reviewed.documents,
-        &reverted.map(|(path, _)| path).collect::<Vec<_>>(),
-    );
+    let (mut reverted, mut kept) = (Vec::new(), Vec::new());
+    for (path, usage) in values.keys().zip(&*uses) {
+        let paths = if *usage == Some(FixWhen::IfUnintended) { &mut reverted } else { &mut kept };
+        paths.push(path);
+    }
+
+    let couplings = Coupling::find(facts, &differences.reviewed.documents, &reverted, &kept);
     for ((path, value), usage) in values.iter().zip(uses) {
         if couplings.iter().any(|coupling| coupling.includes(path)) && value.can_revert(differences) {
             usage.get_or_insert(FixWhen::IfUnintended);

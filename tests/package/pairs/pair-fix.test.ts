@@ -350,6 +350,12 @@ describe("the corrected document", () => {
       expect(corrected({ ...now, BillingMode })).toEqual({ ...table("id"), BillingMode });
     });
 
+    test("keeps the definition that a new index needs", () => {
+      const GlobalSecondaryIndexes = [{ IndexName: "byTime", KeySchema: table("createdAt").KeySchema }];
+      const now = { ...table("id", "createdAt"), GlobalSecondaryIndexes };
+      expect(corrected(now)).toEqual({ ...now, KeySchema: table("id").KeySchema });
+    });
+
     test("keeps a new definition if the key is unchanged", () => {
       const indexed = { ...table("id"), AttributeDefinitions: definitions("id", "owner") };
       expect(corrected({ ...indexed, TableName: "baskets" })).toEqual(indexed);
