@@ -94,3 +94,13 @@ test.each([
 
   expect(resource?.securityChanges.some(({ mayWeaken }) => mayWeaken)).toBe(warns);
 });
+
+test("a principal that becomes `*` is named, although another statement for everyone is removed", () => {
+  const old = [
+    statement({ Principal: { AWS: "111122223333" } }),
+    statement({ Principal: "*", Action: "ec2:DescribeInstances" }),
+  ];
+  const [resource] = inTerraform(old, [statement({ Principal: "*" })]).resources;
+
+  expect(resource?.securityChanges).toMatchObject([{ mayWeaken: true, grants: ["*"] }]);
+});

@@ -152,14 +152,28 @@ impl Judge<'_> {
         Some(if self.adds_wildcard_principal() { part } else { part.narrowed(|_| false) })
     }
 
-    /// Whether more Allows have the principal `*` than before, and this one is not a Deny with another effect.
+    /// Whether `*` takes the place of other principals, or more Allows have it than before. A former Deny
+    /// already had it.
     fn adds_wildcard_principal(&self) -> bool {
+        if self.old.allows.iter().any(|allow| self.opens_to_everyone(allow)) {
+            return true;
+        }
+
         let has_wildcard = |allow: &&Statement| public_part(allow).is_some_and(|part| !part.is_negated);
         let [before, after] =
             [self.old, self.new].map(|policy| policy.allows.iter().filter(has_wildcard).count());
         let was_denial = self.old.denials.iter().any(|denial| denial.tests == self.statement.tests);
 
         after > before && !was_denial
+    }
+
+    /// Whether an `old` Allow for named principals is gone, and differs from this statement only in those.
+    fn opens_to_everyone(&self, old: &Statement) -> bool {
+        let [before, after] =
+            [old, self.statement].map(|statement| keeping(statement, |each| *each != Dimension::Principal));
+        let is_gone = self.new.allows.iter().all(|allow| allow.tests != old.tests);
+
+        public_part(old).is_none() && is_gone && before == after
     }
 
     /// Finds the requests that only one test of an old Allow kept out, where that test is gone or covered by a pattern.
