@@ -141,13 +141,13 @@ impl<'p> ChangedAttributes<'p> {
     }
 
     /// Whether nothing shows that an unknown value comes from the configuration. A trigger, an element and a
-    /// map entry always do.
+    /// map entry always do. The step for a computed value also needs an old one.
     fn may_compute(&self, attribute: &CausalAttribute) -> bool {
         let path = attribute.path();
         let is_member = matches!(path.0.last(), Some(Step::Index(_)))
             || self.change.printed.unknown_map_entries.iter().any(|entry| entry.contains(path));
         let is_trigger = attribute.difference.is_property_in(&ATTRIBUTES.triggers);
-        if is_member || is_trigger || is_configured(self.change, path) {
+        if is_member || is_trigger || is_configured(self.change, path) || self.was_null(attribute) {
             return false;
         }
 

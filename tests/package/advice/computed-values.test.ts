@@ -40,6 +40,10 @@ test.each([
   ["an update", text("update", ['~ category = "other" -> (known after apply)'])],
   ["an attribute that the configuration sets", saved({ category: { references: ["local.category"] } })],
   ["an attribute that the provider does not compute", text("replace", [forcing("vpc_id")], "aws_subnet")],
+  [
+    "an attribute without an old value",
+    text("replace", ["+ category = (known after apply) # forces replacement"]),
+  ],
   ["a trigger", text("replace", [forcing("triggers_replace")], "terraform_data")],
   ["a map entry", text("replace", ["~ labels = {", `    ${forcing('"team"')}`, "  }"])],
 ])("%s does not", (_, input) => {

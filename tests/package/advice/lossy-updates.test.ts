@@ -31,6 +31,7 @@ test("the advice on another attribute follows the undo", () => {
 test.each([
   ["a safeguard that is turned on", "~ deletion_protection = false -> true"],
   ["a larger instance", '~ instance_class = "db.t3.small" -> "db.t3.large"'],
+  ["the provider's default tags", '~ tags_all = {\n          + "Team" = "data"\n        }'],
   ["an added value", '+ maintenance_window = "mon:00:00-mon:03:00"'],
 ])("the undo keeps %s", (_, line) => {
   expect(primaryFixes(database(LOSS, line))).toEqual([undo(UNDO)]);

@@ -153,7 +153,7 @@ pub fn explain(subject: &Subject) -> Vec<Advice> {
                 return previews::rival_causes(subject).map(|advice| vec![advice]);
             }
             let attributes = ChangedAttributes::new(subject)?;
-            if let Some(advice) = lossy_update::advise(&attributes) {
+            if let Some(advice) = lossy_update::advise(&attributes, attribute_advice) {
                 return Some(advice);
             }
             let mut advice = attribute_advice(&attributes);
@@ -164,7 +164,7 @@ pub fn explain(subject: &Subject) -> Vec<Advice> {
     })
 }
 
-pub fn attribute_advice(attributes: &ChangedAttributes) -> Vec<Advice> {
+fn attribute_advice(attributes: &ChangedAttributes) -> Vec<Advice> {
     let Some(mut advice) = first_group(ATTRIBUTES, &|rule| rule(attributes)) else { return Vec::new() };
     advice[0].notable = attributes.has_only_inner_mismatches();
     advice

@@ -44,11 +44,12 @@ pub fn unreturned(changed: &ChangedAttributes) -> Option<Advice> {
 /// A reference holds the ID of an object that is destroyed. Restoring or ignoring it would leave it dangling.
 pub fn lost_reference(changed: &ChangedAttributes) -> Option<Advice> {
     let (old, change) = (&changed.reviewed.documents.old, changed.change);
+    let is_root = || !changed.plan.is_dependent(changed.index);
     let has_id = |attribute: &CausalAttribute, actions: &[Action]| {
         attribute
             .path()
             .find(old)
-            .is_some_and(|node| changed.plan.has_lost_id(changed.index, old.raw(node), actions))
+            .is_some_and(|node| changed.plan.has_lost_id(changed.index, &is_root, old.raw(node), actions))
     };
     let is_reference = |attribute: &CausalAttribute| {
         if attribute.is_unknown() && change.written.is_none() {

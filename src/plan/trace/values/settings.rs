@@ -47,7 +47,13 @@ impl ReviewedPlan {
     ///
     /// A bucket and its access block have the same ID, but only the access block refers to the other. So the
     /// root of a cascade skips a replaced object that has its own ID.
-    pub fn has_lost_id(&self, index: ChangeId, text: &str, actions: &[Action]) -> bool {
+    pub fn has_lost_id(
+        &self,
+        index: ChangeId,
+        is_root: &dyn Fn() -> bool,
+        text: &str,
+        actions: &[Action],
+    ) -> bool {
         let is_lost = |index: &ChangeId| matches!(self.happens(*index), Action::Replace | Action::Delete);
         let ids = self.values.lost_ids.get_or_init(|| {
             let lost = self.ids().filter(is_lost);
@@ -57,9 +63,8 @@ impl ReviewedPlan {
         let own = LazyCell::new(|| self.old_ids(index));
         ids.iter().take(SEARCHED * ATTRIBUTES.identities.len()).any(|(other, id)| {
             let action = self.happens(*other);
-            let may_be_dependent =
-                || action == Action::Replace && own.contains(id) && !self.is_dependent(index);
-            *other != index && actions.contains(&action) && has_segment(text, id) && !may_be_dependent()
+            let other_may_be_dependent = || action == Action::Replace && own.contains(id) && is_root();
+            *other != index && actions.contains(&action) && has_segment(text, id) && !other_may_be_dependent()
         })
     }
 
