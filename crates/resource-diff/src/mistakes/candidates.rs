@@ -14,15 +14,15 @@ use super::spelling_index::SpellingIndex;
 use json_diff::path::{Path, Step};
 use std::collections::BTreeMap;
 
-pub struct Candidates<'i> {
+pub struct CandidateRules<'i> {
     index: &'i SpellingIndex,
     /// The earlier results, by depth and key. Keys that resemble no rule are left out.
     known: Vec<BTreeMap<String, Vec<usize>>>,
 }
 
-impl Candidates<'_> {
-    pub fn new(index: &SpellingIndex) -> Candidates<'_> {
-        Candidates { index, known: Vec::new() }
+impl CandidateRules<'_> {
+    pub fn new(index: &SpellingIndex) -> CandidateRules<'_> {
+        CandidateRules { index, known: Vec::new() }
     }
 
     /// Their positions in the index.

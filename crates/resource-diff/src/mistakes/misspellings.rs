@@ -1,6 +1,6 @@
 //! Finds rules whose path has a typo, such as `regoin: immutable` beside a changed `region`.
 
-use super::candidates::Candidates;
+use super::candidates::CandidateRules;
 use super::spelling_index::{SpellingIndex, are_similar};
 use crate::decide::{DecidedSites, SiteContext, SiteDecision};
 use crate::rules::{Rule, Rules};
@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// Returns what a rule's pattern should be to match a path, if it has one kind of mistake in the step at a
-/// depth. It is called only for the [`Candidates`] of that step.
+/// depth. It is called only for the [`CandidateRules`] of that step.
 pub type Correction<'c> = &'c dyn Fn(&Rule, &Path, usize) -> Option<Path>;
 
 /// A rule, and the pattern that it was probably meant to have.
@@ -63,7 +63,7 @@ pub fn misspelled_rules<'r>(
     // Search twice as deep as the pattern is long, because the rule may lack a `[*]` after each key.
     let max_depth = 2 * longest;
 
-    let mut candidates = Candidates::new(index);
+    let mut candidates = CandidateRules::new(index);
     let mut found = Vec::new();
     for (_, context) in sites.contexts(is_searched) {
         let paths = changed_paths(&context, max_depth);
