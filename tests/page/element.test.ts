@@ -230,6 +230,25 @@ describe("isolation from the host page", () => {
       expect([await prevented(host), await host.paste('{"a": 1}')]).toEqual([true, true]);
     }));
 
+  test("keeps the focus if a shortcut removes the focused button, and after a click on its footnote", () =>
+    within({ body: slotted(TOPIC, 'type="topic" compact') }, async (host) => {
+      const hasFocus = () => host.element().evaluate((element) => element.matches(":focus-within"));
+      const reset = host.page.getByRole("button", { name: "Reset" });
+      await host.page.getByRole("combobox", { name: "Mutability: policy" }).selectOption("");
+      await reset.press("ControlOrMeta+z");
+      await reset.waitFor({ state: "detached" });
+      await expect.poll(hasFocus).toBe(true);
+
+      await host.page.keyboard.press("[");
+      const show = host.page.getByRole("button", { name: "Show the input" });
+      await show.press("]");
+      await show.waitFor({ state: "detached" });
+      await expect.poll(hasFocus).toBe(true);
+
+      await host.element().locator(".basis").click();
+      expect(await hasFocus()).toBe(true);
+    }));
+
   test("with two elements, keys, pastes and choices go to the focused one", () =>
     within({ body: SPURIOUS + REAL }, async (host) => {
       await host.title(0).waitFor();

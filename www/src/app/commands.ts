@@ -16,7 +16,11 @@ export function shortcutsOf(app: App): Shortcut[] {
     rules.canEdit
       ? withFocusedRow(app, (row, editor) => editor.toggle(row))
       : announcer.announce("Rules cannot be changed here.");
-  const setInputOpen = (isOpen: boolean) => () => input.setOpen("documents", isOpen);
+  const setInputOpen = (isOpen: boolean) => () => {
+    input.setOpen("documents", isOpen);
+    // If that removes the focused control, keep the focus in the element, so that its shortcuts still work.
+    if (navigation.focused !== null) void navigation.recover("[data-region]");
+  };
   const analyze = () => {
     input.stopTyping();
     analysis.schedule();
