@@ -70,6 +70,9 @@ describe("the banner and the rows follow the verdict", () => {
     );
     expect(pair.sign.verdict).toBe("update-or-replace");
     expect(effects).toEqual({ shards: "no-op", ttl: "undecided" });
+    expect(plainText(pair.reason)).toMatchInlineSnapshot(
+      `"The resource is replaced if a changed key is immutable."`,
+    );
   });
 
   test("a key only in Old is still a question", () => {
