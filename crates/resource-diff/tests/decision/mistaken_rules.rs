@@ -42,6 +42,8 @@ fn a_keyword_for_scalars_on_a_container_is_refused() {
         {"env": ["1"]}, {"env": [1]} => Refused(FOR_MEMBERS), {"quotes": ["string", "env", "*.*"]};
         {"a": ["1"], "b": [["2"]]}, {"a": [1], "b": [[2]]}
             => Refused(FOR_MEMBERS), {"quotes": ["string", "a", "*.*", "*.*.*"]};
+        {"zones": [1], "env": ["1"]}, {"zones": UNKNOWN, "env": [1]}
+            => Refused(FOR_MEMBERS), {"quotes": ["string", "env", "*.*"]};
 
         rules {"p": ["json", "immutable"], "p.env": "string"}
         {"p": "{\"env\": [\"1\"]}"}, {"p": "{\"env\": [1]}"}
@@ -91,6 +93,10 @@ fn a_reordered_list_with_absent_or_repeated_keys_is_refused() {
         rules {"a": ["set", "immutable"]}
         {"a": [{"k": 1, "v": 1}, {"k": 1, "v": 2}]}, {"a": [{"k": 1, "v": 2}, {"k": 1, "v": 1}]} => NoOp;
 
+        // Only the old elements have the key.
+        rules {"a": ["keyed(id)", "immutable"], "a[*].id": "computed"}
+        {"a": [{"id": 1, "v": 1}, {"id": 2, "v": 2}]}, {"a": [{"v": 2}, {"v": 1}]} => Refused(BAD_KEYS);
+
         rules {"a": ["json", "keyed(k)", "immutable"]}
         {"a": "[{\"v\": 1}, {\"v\": 2}]"}, {"a": "[{\"v\": 2}, {\"v\": 1}]"} => Refused(BAD_KEYS);
     }
@@ -127,6 +133,10 @@ fn an_unused_rule_that_misses_a_forcing_key_is_refused() {
         {"region": 1}, {"region": 2} => Refused(MISSPELLED), {"quotes": ["regioon", "region", "immutable"]};
         {"tags": 1},   {"tags": 2}   => Refused(MISSPELLED), {"quotes": ["tgas", "tags", "immutable"]};
         {"etag": 1},   {"etag": 2}   => Refused(MISSPELLED), {"quotes": ["eTag", "etag", "immutable"]};
+
+        rules {"*": "immutable", "zoen": "mutable", "max_node_count": "mutable"}
+        {"zone": 1},         {"zone": 2}         => Refused(MISSPELLED);
+        {"maxNodeCount": 1}, {"maxNodeCount": 2} => Refused(MISSPELLED);
 
         rules {"*": "immutable", "partitions": "integer", "tags": "mutable"}
         {"partitions": "3"}, {"partitions": 3} => NoOp;
