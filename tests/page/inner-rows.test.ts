@@ -122,7 +122,7 @@ test("a rule that several elements share states all of its conditions", async ()
   await compare(env({ DOCK: "north ", MODE: "Fast" }), env({ MODE: "fast", DOCK: "north" }));
 
   const condition = await row('env[name="MODE"].value').locator(".condition").innerText();
-  expect(condition).toMatch(/whitespace.*case-insensitive/);
+  expect(condition).toMatch(/whitespace.*ignores letter case/);
 });
 
 test("if a rule merges the rows of a string, its row gets the focus", async () => {
