@@ -361,8 +361,8 @@ impl<'a> Selection<'a> {
         let changed = self.changed;
         changed.change.tool.plans_state
             && changed.is_replaced()
-            && !changed.plan.is_dependent(changed.index)
             && self.attributes.iter().all(|attribute| changed.may_compute(attribute))
+            && !changed.plan.is_dependent(changed.index)
     }
 
     /// The paths that the tool can address.

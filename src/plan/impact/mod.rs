@@ -78,8 +78,12 @@ pub fn assess(plan: &ReviewedPlan, id: ChangeId) -> Option<Assessed> {
 /// The settings by which an update deletes data, or may, as dotted paths without indexes.
 pub fn lossy_settings(plan: &ReviewedPlan, id: ChangeId) -> Vec<&'static str> {
     let change = &plan.changes()[id];
+    if !change.section.has_resources() || plan.happens(id) != Action::Update {
+        return Vec::new();
+    }
+
     let resource_type = ResourceType::get(change.tool, &change.r#type);
-    if plan.happens(id) != Action::Update || resource_type.updates.is_empty() {
+    if resource_type.updates.is_empty() {
         return Vec::new();
     }
 

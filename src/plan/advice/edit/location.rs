@@ -59,8 +59,8 @@ pub fn locate(selected: &Selection, paths: &[Path], edit: &mut Edit) {
         && !module_of(&change.address).is_empty();
 
     let has_index = instances(&change.address).iter().any(|key| !key.is_empty() && !key.contains('"'));
-    let has_other_value = selected.attributes.iter().any(|each| becomes_another_value(changed, each));
-    edit.may_be_shifted = has_index && has_other_value && changed.plan.is_partial(change);
+    let has_other_value = || selected.attributes.iter().any(|each| becomes_another_value(changed, each));
+    edit.may_be_shifted = has_index && changed.plan.is_partial(change) && has_other_value();
     edit.is_per_instance = is_shared;
     edit.is_sole_instance = is_shared && is_sole_instance(changed.plan, changed.index, paths);
     edit.is_literal &= !is_shared;
