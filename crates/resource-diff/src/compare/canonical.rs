@@ -248,7 +248,7 @@ pub fn key_names(terms: &[Term]) -> Option<Vec<String>> {
 }
 
 /// The key of a keyed list element: its members with these names, some of which may be absent. `None` if one is
-/// not a known scalar.
+/// not a known scalar. A secret scalar counts as its content.
 pub fn key_of(
     rules: &Rules,
     document: &Rc<Document>,
@@ -271,17 +271,20 @@ pub fn key_of(
         };
 
         let below = rules.below(state, &ReachedStep::Key(name));
-        let value = NormalValue::Scalar(Scalar::at(document, member)?);
-        let value_type = pulumi_value::type_of(document, member);
-        if matches!(value_type, ValueType::Unknown | ValueType::Secret) {
-            return None;
-        }
+        let value = NormalValue::Scalar(pulumi_value::opened(document, member, known_scalar)??);
         match normalize::canonical(below.resolved.equalities(), value) {
             Ok(NormalValue::Scalar(value)) => scalar(&value, &mut key),
             _ => return None,
         }
     }
     Some(key)
+}
+
+fn known_scalar(document: &Document, node: NodeId) -> Option<Scalar<'static>> {
+    if matches!(pulumi_value::type_of(document, node), ValueType::Unknown | ValueType::Secret) {
+        return None;
+    }
+    Scalar::at(document, node).map(Scalar::into_owned)
 }
 
 /// Encodes a scalar so that only equal values share bytes.

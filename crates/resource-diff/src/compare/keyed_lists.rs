@@ -219,8 +219,11 @@ impl<'n> KeyedLists<'n> {
         let has_credential = |name: &String| {
             self.secret_tests.is_some_and(|tests| (tests.has_credential)(document, element, name))
         };
+        let is_wrapped = |name: &String| {
+            document.member(element, name).is_some_and(|key| pulumi_value::is_special(document, key))
+        };
         pulumi_value::is_special(document, element)
-            || self.names.iter().any(|name| is_secret(name) || has_credential(name))
+            || self.names.iter().any(|name| is_secret(name) || is_wrapped(name) || has_credential(name))
     }
 }
 

@@ -38,6 +38,15 @@ fn keys_are_compared_under_their_normalizers() {
 }
 
 #[test]
+fn a_secret_key_is_matched_by_its_content() {
+    table! {
+        rules {"a": ["keyed(k)", "immutable"]}
+        {"a": [{"k": {SECRET: 1}}, {"k": {SECRET: 2}}]}, {"a": [{"k": {SECRET: 2}}, {"k": 1}]} => NoOp;
+        {"a": [{"k": {SECRET: 1}}, {"k": {SECRET: 2}}]}, {"a": [{"k": {SECRET: 2}}, {"k": 3}]} => Replace;
+    }
+}
+
+#[test]
 fn exchanging_an_element_costs_as_much_as_editing_it() {
     table! {
         rules {"a": "keyed(k)", "a[*].v": "immutable"}
