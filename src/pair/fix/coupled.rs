@@ -55,7 +55,7 @@ impl Coupling {
 }
 
 /// The attributes to revert with the `reverted` ones, unless a `kept` edit may need their new value, as a new
-/// DynamoDB index needs the definition of its key.
+/// index of a table needs the definition of its key.
 fn coupled_attributes(reverted: &BTreeSet<String>, kept: &BTreeSet<String>) -> BTreeSet<String> {
     let is_needed = |name: &String| {
         ATTRIBUTES.shared.get(name).into_iter().flatten().any(|user| kept.contains(&fold_name(user)))
