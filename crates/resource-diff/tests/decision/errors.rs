@@ -1,4 +1,4 @@
-//! What an error says, and where it points.
+//! Error messages and their positions.
 
 use crate::table::encoded;
 use resource_diff::{Diff, DiffError, DiffInput, DiffOptions, OldIs, RuleSet, diff};

@@ -1,4 +1,4 @@
-//! What counts as a change without any rule.
+//! The default comparison, without rules.
 
 #[test]
 fn scalars_are_compared_by_type_and_value() {
