@@ -6,6 +6,7 @@
 //   case-insensitive   "STANDARD"   "Premium"    "STANDARD"   the input is not, so the state stays
 
 import { optionsOf, topLevelKeysOf } from "../bridge/source.js";
+import type { Finding } from "../generated/types.js";
 import type { RuleSet } from "../model/options.js";
 import type { Comparison } from "../model/report.js";
 import { type Language, usedBy, withPrefix } from "./language.js";
@@ -120,7 +121,7 @@ function converterTable(
   comparison: Comparison,
 ): RuleTable | null {
   const material = materialOf(rules, comparison);
-  if (wrapperFeatures(material.wrappers).length > 0 || hasRenamedKeys(comparison)) return null;
+  if (wrapperFeatures(material.wrappers).length > 0 || hasAnotherShape(comparison)) return null;
 
   // Drop the rules for the keys that only Old has, because the user's `diff` must skip those keys anyway.
   const outputs = topLevelKeysOf(comparison).keys.flatMap(({ path, isInNew }) =>
@@ -134,12 +135,26 @@ function converterTable(
   return table.features.has("form") && !table.features.has("ignore") ? table : null;
 }
 
-/** The core keeps a key's spelling if a rule names it, so this compares without rules. */
-function hasRenamedKeys(comparison: Comparison): boolean {
-  const unruled = comparison.decide({ ...optionsOf(comparison), rules: {} });
+/**
+ * Whether Old has renamed keys, or a key inside an object that New lacks. A handwritten `diff` would still see
+ * a change there. Rules, a dialect or Old as state could hide those keys, so this compares without them.
+ */
+function hasAnotherShape(comparison: Comparison): boolean {
+  const unruled = comparison.decide({
+    ...optionsOf(comparison),
+    rules: {},
+    oldIs: "inputs",
+    dialect: undefined,
+  });
   try {
-    return topLevelKeysOf(unruled).hasConvertedKeys;
+    return topLevelKeysOf(unruled).hasConvertedKeys || unruled.findings.some(isExtraKeyInObject);
   } finally {
     unruled.dispose();
   }
+}
+
+/** Whether only Old has a key, at any depth of a top-level object. A JSON string has no keys of its own. */
+function isExtraKeyInObject({ kind, steps, embedded }: Finding): boolean {
+  const isInObject = typeof steps[1] === "string" && embedded === null;
+  return kind === "delete" && isInObject && typeof steps.at(-1) === "string";
 }

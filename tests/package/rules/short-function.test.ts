@@ -1,7 +1,7 @@
 // The function that a handwritten diff calls: when it is offered, and what it does to the state.
 
 import { describe, expect, test } from "vitest";
-import { compare } from "whyreplace";
+import { compare, type Options } from "whyreplace";
 import { shortFunctionIn } from "#package/codegen/short-function.js";
 import {
   hasPython,
@@ -19,9 +19,9 @@ interface Call {
   news: Props;
 }
 
-function sourceFor(language: Language, old: Props, now: Props, keys: object) {
+function sourceFor(language: Language, old: Props, now: Props, keys: object, options: Options = {}) {
   const rules = JSON.stringify({ "*": keys });
-  const comparison = compare(old, now, { rules, facts: { tables: {}, schemas: "" } });
+  const comparison = compare(old, now, { ...options, rules, facts: { tables: {}, schemas: "" } });
   return shortFunctionIn(language, rules, comparison)?.source;
 }
 
@@ -145,6 +145,44 @@ describe("it is offered", () => {
 
   test("not without a normalizer for an input", () => {
     expect(isOffered(OLD, NEW, { size: "immutable", id: "trim" })).toBe(false);
+  });
+
+  /** The value of one key in Old, and in New. */
+  const EXTRA_KEYS: [string, unknown, unknown][] = [
+    ["a default", { type: "code", pkce: true }, { type: "code" }],
+    ["a null", { type: "code", pkce: null }, { type: "code" }],
+    ["an empty list", { type: "code", scopes: [] }, { type: "code" }],
+    ["a key of an empty object", { pkce: true }, {}],
+    ["a deeper key", { token: { type: "jwt", ttl: 60 } }, { token: { type: "jwt" } }],
+    ["a key in a nested list", { uris: [{ host: "a", port: 443 }] }, { uris: [{ host: "a" }] }],
+    ["a credential", { type: "code", password: "quince-4417" }, { type: "code" }],
+    ["a key beside an added one", { type: "code", pkce: true }, { type: "code", proof: true }],
+    ["a key in another case", { Type: "code" }, { type: "code" }],
+  ];
+
+  describe.each<[string, object, Options]>([
+    ["without an answer", {}, {}],
+    ["if the service sets it", {}, { oldIs: "state" }],
+    ["if the user removed it", {}, { oldIs: "inputs" }],
+    ["under Pulumi's dialect", {}, { dialect: "pulumi" }],
+    ["if the object is immutable", { grant: "immutable" }, {}],
+  ])("not if only Old has a key inside an object, %s", (_, rules, options) => {
+    test.each(EXTRA_KEYS)("%s", (_, old, now) => {
+      const documents = [
+        { ...OLD, grant: old },
+        { ...NEW, grant: now },
+      ] as const;
+      expect(sourceFor("python", ...documents, { size: "integer", ...rules }, options)).toBeUndefined();
+    });
+  });
+
+  test.each([
+    ["an edited value", { type: "code" }, { type: "token" }],
+    ["a key that only New has", { type: "code" }, { type: "code", pkce: true }],
+    ["a removed list element", { scopes: ["a", "b"] }, { scopes: ["a"] }],
+    ["an object that only Old has", { type: "code" }, undefined],
+  ])("with %s", (_, old, now) => {
+    expect(isOffered({ ...OLD, grant: old }, { ...NEW, grant: now }, { size: "integer" })).toBe(true);
   });
 
   test("not for a wrapper or renamed keys", () => {
