@@ -3,7 +3,7 @@
 //! That some normalizer equates two values is not evidence: enough normalizers equate almost anything. This
 //! stage therefore ignores suggested rules and compares the values again, using only the normalizers that are
 //! known to apply: from the values' own format (`inference`) or from the provider knowledge base
-//! (`knowledge`).
+//! (`providers::quirks`).
 
 mod arm;
 mod hints;
