@@ -9,6 +9,7 @@ import { catalogue, compare, init, type Options, toTypeScript } from "whyreplace
 import { pageFolder } from "../../scripts/build/built.mjs";
 import { htmlOf, PAGES } from "../../scripts/build/documentation.mjs";
 import { toolPath } from "../../scripts/process.mjs";
+import { sample } from "../../scripts/real-tools/pulumi/samples.mjs";
 import { indexSections, type Section } from "../../www/documentation/search-index.js";
 import { SUBJECTS } from "../../www/documentation/search-subjects.js";
 import { packed } from "../support/packed.js";
@@ -94,8 +95,15 @@ declare module "node:fs/promises" {
   export function writeFile(path: string, text: string): Promise<void>;
 }`;
 
-/** The types of Pulumi's Automation API that the documentation uses. */
-const PULUMI = `declare module "@pulumi/pulumi/automation/index.js" {
+/** The types of Pulumi's SDK that the documentation uses. */
+const PULUMI = `declare module "@pulumi/pulumi" {
+  type Inputs = Record<string, unknown>;
+  interface CustomResourceOptions { deleteBeforeReplace?: boolean }
+  namespace dynamic {
+    class Resource { constructor(provider: object, name: string, props: Inputs, opts?: CustomResourceOptions) }
+  }
+}
+declare module "@pulumi/pulumi/automation/index.js" {
   interface EngineEvent { sequence: number; timestamp: number }
   interface Stack { preview(options: { onEvent?: (event: EngineEvent) => void }): Promise<unknown> }
   class LocalWorkspace { static selectStack(args: { stackName: string; workDir: string }): Promise<Stack> }
@@ -115,6 +123,7 @@ test("code samples compile in strict mode", () => {
     }
   }
   writeFileSync(join(folder, "normalize.ts"), toTypeScript({ "*": { name: "immutable" } }));
+  writeFileSync(join(folder, "provider.ts"), sample("docs/providers.md", "export const provider"));
   writeFileSync(join(folder, "react.d.ts"), REACT);
   writeFileSync(join(folder, "pulumi.d.ts"), PULUMI);
   writeFileSync(join(folder, "node.d.ts"), NODE);

@@ -78,7 +78,7 @@ export const SUBJECTS: Record<string, Record<string, string>> = {
   },
   "providers.html": {
     "write-a-pulumi-provider": "dynamic provider",
-    "generating-a-diff-function": "Python, TypeScript, code generation",
+    "2-generate-the-module": "diff function, Python, TypeScript, code generation",
   },
   "element.html": {
     "embed-a-playground": "web component, widget, documentation site, blog",

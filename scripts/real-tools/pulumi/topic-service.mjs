@@ -10,6 +10,15 @@ import { text } from "node:stream/consumers";
 
 /** @typedef {{ id: string, label?: string, name?: string, tags?: string, zones?: string[], script?: string } & Record<string, unknown>} Topic */
 
+/**
+ * Whether JSON spells a whole number as `6.0`, which Go refuses for an `int`.
+ * @type {(json: string) => boolean}
+ */
+function hasWholeFloat(json) {
+  const withoutStrings = json.replace(/"(?:[^"\\]|\\.)*"/g, "");
+  return /\.0(?!\d)/.test(withoutStrings);
+}
+
 /** @type {(topic: Topic) => string} */
 function responseFor({ password: _password, body: _body, tags, zones, script, ...rest }) {
   const response = {
@@ -65,7 +74,7 @@ export class TopicService {
 export const withTopicService = (use) => withService(new TopicService(), use);
 
 /**
- * Serves a mock API on a free port while `use` runs.
+ * Serves a mock API on a free port while `use` runs. It refuses a whole number that is sent as a float.
  * @template {Pick<TopicService, "url" | "answer">} Service
  * @template Result
  * @param {Service} service
@@ -73,7 +82,13 @@ export const withTopicService = (use) => withService(new TopicService(), use);
  */
 export async function withService(service, use) {
   const server = createServer(async (request, response) => {
-    const { status, body } = service.answer(request.method ?? "", request.url ?? "", await text(request));
+    const sent = await text(request);
+    if (hasWholeFloat(sent)) {
+      response.writeHead(400).end("Expected an integer.");
+      return;
+    }
+
+    const { status, body } = service.answer(request.method ?? "", request.url ?? "", sent);
     response.writeHead(status).end(body);
   });
   await once(server.listen(0, "127.0.0.1"), "listening");

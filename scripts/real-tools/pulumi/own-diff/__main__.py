@@ -15,7 +15,8 @@ KEYS = ("label", "name", "partitions", "tier")
 
 
 def call(method: str, path: str, inputs: Props) -> Props:
-    body = json.dumps({key: inputs[key] for key in KEYS}).encode()
+    sent = {key: inputs[key] for key in KEYS}
+    body = json.dumps({**sent, "partitions": int(sent["partitions"])}).encode()
     with urlopen(Request(f"{os.environ['TOPICS_URL']}/topics{path}", body, method=method)) as response:
         return {} if response.status == 204 else json.load(response)
 
