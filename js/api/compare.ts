@@ -13,7 +13,7 @@ import { holdsMarker } from "../bridge/markers.js";
 import { buffer, call, optionBuffers } from "../bridge/module.js";
 import { checkedOptions } from "../bridge/options.js";
 import type { PairReportRow } from "../bridge/rows.js";
-import { sampleTest } from "../bridge/samples.js";
+import { ignoredInPair } from "../bridge/samples.js";
 import { comparisonOf } from "../lazy/reports.js";
 import type { JsonInput, Options } from "../model/options.js";
 import type { Comparison } from "../model/report.js";
@@ -33,7 +33,7 @@ export function compareDocuments(
   options?: Options,
 ): Comparison {
   const live = liveValues(options);
-  const { oldText, newText, oldData } = encodePair(old, now, live, sampleTest(options));
+  const { oldText, newText, oldData } = encodePair(old, now, live, ignoredInPair(options));
   const given = checkedOptions(options, false, live);
 
   // The core compares the documents only when a field of the result needs it.

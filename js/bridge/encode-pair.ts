@@ -1,8 +1,7 @@
 // Serializes the old and the new document of one resource.
 
 import { type EncodedDocument, encodedSide } from "./documents.js";
-import { isPlainData, isPlainObject, type Step } from "./encode.js";
-import { isIgnored, type SampleTest } from "./ignored.js";
+import { type Ignored, isPlainData, isPlainObject } from "./encode.js";
 import type { LiveValues } from "./live-values.js";
 import { compareData, hasSameText, type Likeness } from "./same-data.js";
 
@@ -27,7 +26,7 @@ export function encodePair(
   old: unknown,
   now: unknown,
   live: LiveValues,
-  isClassified: SampleTest,
+  ignored: Ignored,
   likeness = likenessOf(old, now, live.replacer),
 ): EncodedPair {
   const oldObject = live.replacer === undefined && isPlainObject(old) ? old : undefined;
@@ -37,7 +36,6 @@ export function encodePair(
   }
 
   // At least one side needs the general encoder.
-  const ignored = { depth: 1, has: (steps: readonly Step[]) => isIgnored(steps, isClassified) };
   const oldData = oldObject && isPlainData(oldObject) ? oldObject : undefined;
   return {
     oldText: oldData ? JSON.stringify(oldData) : encodedSide(old, "old", live, ignored),

@@ -1,7 +1,8 @@
 // Passes two objects to `resource_diff::diff`, which makes the decision.
 
+import type { Ignored } from "../bridge/encode.js";
 import { type EncodedPair, encodePair, likenessOf } from "../bridge/encode-pair.js";
-import type { SampleTest } from "../bridge/ignored.js";
+import { isIgnored, type SampleTest } from "../bridge/ignored.js";
 import type { LiveValues } from "../bridge/live-values.js";
 import type { Likeness } from "../bridge/same-data.js";
 import { checkDocument, checkOptions } from "./arguments.js";
@@ -48,8 +49,15 @@ function decideInModule({ oldText, newText }: EncodedPair, options: DiffOptions)
 
 /** Encodes as `compare` does, but throws where that warns of hidden state. */
 function encodeStrictly(old: object, now: object, options: DiffOptions, likeness: Likeness): EncodedPair {
-  const live: LiveValues = { replacer: options.replacer, warnings: [], hasSecrets: false, isStrict: true };
-  const pair = encodePair(old, now, live, sampleTest(options), likeness);
+  const live: LiveValues = {
+    replacer: options.replacer,
+    warnings: [],
+    dropped: [],
+    hasSecrets: false,
+    isStrict: true,
+  };
+  const ignored: Ignored = { depth: 1, has: (steps) => isIgnored(steps, sampleTest(options)) };
+  const pair = encodePair(old, now, live, ignored, likeness);
 
   const hidden = live.warnings[0];
   if (hidden !== undefined)

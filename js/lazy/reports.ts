@@ -232,7 +232,7 @@ const PLAN_METHODS = {
   },
   decide(options?: PlanOptions) {
     const handle = handleOf(this).decide(checkedOptions(options, true));
-    return planOf(handle, options?.rules !== undefined, sourceOf(this).live);
+    return planOf(handle, options?.rules !== undefined, forSameDocuments(sourceOf(this).live, options));
   },
   toJSON() {
     const plan = this as unknown as Plan;
