@@ -7,6 +7,7 @@ import type { Report, Resource } from "../model/report.js";
 import { isPlan, resourcesOf } from "../model/resources.js";
 import { ACTION } from "../model/verdict.js";
 import { groupBy } from "../text/collections.js";
+import { jsonPlanCommand } from "../tools/index.js";
 import type { AllowField } from "./approval-keys.js";
 
 const ACTIONS = Object.keys(ACTION).filter((action) => action !== "no-op");
@@ -47,7 +48,7 @@ export function applyApprovals(
 ): AppliedApprovals {
   const addressOf = (resource: Resource) => realAddresses(resource, report).address;
   const byAddress = groupBy(all.length === 0 ? [] : changes, addressOf);
-  const stackNames = isPlan(report) ? report.stacks.map(({ name }) => name) : [];
+  const stackCount = isPlan(report) ? report.stacks.length : 0;
   const today = new Date().toISOString().slice(0, 10);
 
   const tests = new Map<Approval, (resource: Resource) => boolean>();
@@ -66,32 +67,23 @@ export function applyApprovals(
     const warn = (code: GateWarning["code"], problem: string) =>
       warnings.push({ code, message: `${entry}${problem}`, approval });
 
-    const matching = new Set(atAddress.filter(isMatch).map((each) => each.stack));
-    // Count the report's stacks, not distinct names: two inputs can have the same name.
-    const stacks = stackNames.filter((name) => matching.has(name));
+    const matches = atAddress.filter(isMatch);
+    const [object] = objectsMeant(matches);
+    const ambiguity = whyAmbiguous(matches, report);
     if (until < today) {
       warn("expired-approval", `: the exception expired on ${until}.`);
-    } else if (matching.size === 0) {
-      warn("unused-approval", `: ${whyUnmatched(atAddress.filter(isSameChange), stackNames.length)}`);
+    } else if (object === undefined) {
+      warn("unused-approval", `: ${whyUnmatched(atAddress.filter(isSameChange), stackCount)}`);
       // Register the unused approval anyway: it may approve a change in the earlier of two compared plans.
+      const namesStack = (each: Resource) => stack !== undefined || each.qualifiedAddress === undefined;
+      tests.set(approval, (each) => isMatch(each) && namesStack(each) && each.deposed === (deposed ?? null));
+    } else if (ambiguity !== undefined) {
+      warn("unused-approval", ` matches ${ambiguity}`);
+    } else {
       tests.set(
         approval,
-        (each) => isMatch(each) && (stack !== undefined || each.qualifiedAddress === undefined),
+        (each) => isMatch(each) && each.stack === object.stack && each.deposed === object.deposed,
       );
-    } else if (!isPlan(report) && atAddress.filter(isMatch).length > 1) {
-      warn("unused-approval", " matches objects of several API groups and approves none.");
-    } else if (stacks.length <= 1 && new Set(atAddress.filter(isMatch).map(({ type }) => type)).size > 1) {
-      warn(
-        "unused-approval",
-        " matches resources of several types and approves none. Give each its own address.",
-      );
-    } else if (stacks.length > 1) {
-      warn(
-        "unused-approval",
-        ` matches several stacks and approves none. Set "stack" to one of: ${stacks.join(", ")}.`,
-      );
-    } else {
-      tests.set(approval, (each) => isMatch(each) && matching.has(each.stack));
     }
   }
 
@@ -101,6 +93,38 @@ export function applyApprovals(
     return approval ? [{ resource, approval }] : [];
   };
   return { approvalOf, approvedAmong: (resources) => resources.flatMap(withApproval), warnings };
+}
+
+/** An entry means the current object if that matches. Only otherwise can it mean a deposed one. */
+function objectsMeant(matches: Resource[]): Resource[] {
+  const current = matches.filter(({ deposed }) => deposed === null);
+  return current.length > 0 ? current : matches;
+}
+
+/** If an entry could mean several objects, says what it matches, and how to select one. */
+function whyAmbiguous(matches: Resource[], report: Report): string | undefined {
+  if (!isPlan(report))
+    return matches.length > 1 ? "objects of several API groups and approves none." : undefined;
+
+  // Count the report's stacks, not distinct names: two inputs can have the same name.
+  const stacks = report.stacks.filter(({ name }) => matches.some(({ stack }) => stack === name));
+  if (stacks.length > 1) {
+    const names = stacks.map(({ name }) => name).join(", ");
+    return `several stacks and approves none. Set "stack" to one of: ${names}.`;
+  }
+  if (new Set(matches.map(({ type }) => type)).size > 1)
+    return "resources of several types and approves none. Give each its own address.";
+
+  const objects = objectsMeant(matches);
+  if (objects.length <= 1) return undefined;
+
+  const keys = new Set(objects.map(({ deposed }) => deposed));
+  if (keys.size > 1)
+    return `several deposed objects and approves none. Set "deposed" to one of: ${[...keys].join(", ")}.`;
+
+  const command = jsonPlanCommand(stacks[0]?.tool);
+  const remedy = command ? ` Gate the output of \`${command}\`, which has the keys of deposed objects.` : "";
+  return `several objects that the input does not tell apart, and approves none.${remedy}`;
 }
 
 /** A stack's name depends on how its file is passed. */

@@ -16,7 +16,10 @@ export interface Approval {
   until: string;
   /** Required if several stacks plan this action for this address. */
   stack?: string | undefined;
-  /** Limits the approval to the deposed object with this key. */
+  /**
+   * Selects the deposed object with this key. Without it, the entry approves the current object if that
+   * matches, and otherwise a deposed one that is the only match.
+   */
   deposed?: string | undefined;
 }
 

@@ -1,6 +1,6 @@
 // The presentation of each tool. Its semantics are in the report, as `Stack.tool`.
 
-import type { Format, PairTool } from "../generated/types.js";
+import type { Format, PairTool, Tool } from "../generated/types.js";
 import { CLOUDFORMATION } from "./cloudformation/fixes.js";
 import { DATABRICKS } from "./databricks.js";
 import { PULUMI } from "./pulumi.js";
@@ -25,6 +25,10 @@ export const GENERIC_ADVICE: ToolAdvice = {
 
 /** Whether the tool's default output is a table that names the changed keys without their values. */
 export const hasKeyTable = (tool: { id: string } | undefined): boolean => tool?.id === "pulumi";
+
+/** The command whose output has the keys of deposed objects, which the tool's other formats can lack. */
+export const jsonPlanCommand = (tool: Tool | undefined): string | undefined =>
+  tool?.id === "terraform" ? `${tool.cli} show -json` : undefined;
 
 /** Display names. */
 export const FORMAT = {
