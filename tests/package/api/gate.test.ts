@@ -2,7 +2,17 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { compare, type GateCondition, type GateOptions, gate, review, reviewTemplates } from "whyreplace";
+import {
+  compare,
+  type GateCondition,
+  type GateOptions,
+  gate,
+  review,
+  reviewTemplates,
+  toMarkdown,
+  toText,
+} from "whyreplace";
+import { toHtml } from "whyreplace/html";
 import { facts } from "whyreplace/provider-facts";
 import { CONDITIONS } from "#package/gate/conditions.js";
 import { readPlan } from "../../support/corpus.js";
@@ -47,6 +57,81 @@ test("a saved or disposed report is undecided", () => {
   plan.dispose();
   for (const report of [...copies, plan])
     expect(gate(report, DESTROY)).toMatchObject({ result: "undecided", reasons: [{ code: "saved-report" }] });
+});
+
+test.each([
+  ["plan", () => review(PLAN).toJSON()],
+  ["comparison", () => compare({ a: 1 }, { a: 2 }).toJSON()],
+  ["plan of 0.2.0", () => JSON.parse(readFileSync("tests/compat/fixtures/0.2.0/text-report.json", "utf8"))],
+])("every renderer prints the undecided gate of a saved %s, without its patterns", (_, save) => {
+  const saved = save();
+  const outcome = gate(saved, { ...DESTROY, only: ["unredacted"], except: ["unredacted"] });
+
+  for (const render of [toText, toMarkdown, toHtml]) {
+    const output = render(saved, { gate: outcome });
+    expect(output).toContain("saved or disposed report cannot pass a gate");
+    expect(output).not.toContain(": unredacted");
+  }
+});
+
+describe("an allow entry approves at most one object", () => {
+  const ENTRY = { address: "t_db.a", action: "delete", reason: "Retired", until: "2099-01-01" } as const;
+  const deletion = (key: string | null) => ({
+    address: "t_db.a",
+    actions: ["delete"],
+    before: "{}",
+    ...(key !== null && { resource: { deposed: JSON.stringify(key) } }),
+  });
+
+  test.each<[objects: (string | null)[], deposed: string | undefined, approved: (string | null)[]]>([
+    [[null], undefined, [null]],
+    [["k1"], undefined, ["k1"]],
+    [["k1", null], undefined, [null]],
+    [["k1", null], "k1", ["k1"]],
+    [["k1", "k2"], "k2", ["k2"]],
+    [["k1", "k2"], undefined, []],
+    [[null], "k1", []],
+  ])("of %j, the key %s approves %j", (objects, deposed, approved) => {
+    const outcome = gate(review(planOf(objects.map(deletion))), {
+      ...DESTROY,
+      allow: [{ ...ENTRY, deposed }],
+    });
+
+    expect(outcome.approved.map(({ resource }) => resource.deposed)).toEqual(approved);
+    expect(outcome.result).toBe(approved.length === objects.length ? "passed" : "failed");
+    expect(outcome.warnings).toHaveLength(approved.length === 0 ? 1 : 0);
+  });
+
+  test("the warning lists the keys to choose from", () => {
+    const { warnings } = gate(review(planOf(["k1", "k2"].map(deletion))), { ...DESTROY, allow: [ENTRY] });
+    expect(warnings[0]?.message).toMatchInlineSnapshot(
+      `"delete t_db.a matches several deposed objects and approves none. Set "deposed" to one of: k1, k2."`,
+    );
+  });
+
+  test("a stream has no keys, so the entry approves none", () => {
+    const resource = { addr: "t_db.a", resource_type: "t_db", resource_name: "a" };
+    const planned = { type: "planned_change", change: { resource, action: "delete" } };
+    const messages = [
+      { type: "version", terraform: "1.11.4", ui: "1.2" },
+      planned,
+      planned,
+      {
+        type: "change_summary",
+        "@message": "Plan: 0 to add, 0 to change, 2 to destroy.",
+        changes: { add: 0, change: 0, remove: 2, operation: "plan" },
+      },
+    ];
+    const lines = messages.map((each) =>
+      JSON.stringify({ "@level": "info", "@module": "terraform.ui", ...each }),
+    );
+    const outcome = gate(review(lines.join("\n")), { ...DESTROY, allow: [ENTRY] });
+
+    expect(outcome).toMatchObject({ result: "failed", approved: [] });
+    expect(outcome.warnings[0]?.message).toMatchInlineSnapshot(
+      `"delete t_db.a matches several objects that the input does not tell apart, and approves none. Gate the output of \`terraform show -json\`, which has the keys of deposed objects."`,
+    );
+  });
 });
 
 test.each([
