@@ -63,7 +63,7 @@ export function comparisonSummary(plans: ComparedPlans, options: ViewOptions = {
     dataLoss: dataLossCounts(changes),
     alerts: [
       ...(obstacle === null ? [] : [planAlert("obstacle", "danger", [OBSTACLE_TEXT[obstacle]])]),
-      ...riskAlerts(risks, obstacle === null && unconfirmed.length === 0, options),
+      ...riskAlerts(changes, risks, obstacle === null && unconfirmed.length === 0, options),
       ...unconfirmedAlerts(unconfirmed),
     ],
     remarks: riskRemarks(risks, options),

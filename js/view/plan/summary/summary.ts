@@ -1,5 +1,6 @@
 // The headline of a plan, and the alerts that describe its risks.
 
+import { meets } from "../../../gate/conditions.js";
 import type { Stack } from "../../../generated/types.js";
 import {
   happensTo,
@@ -74,7 +75,7 @@ export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanS
     alerts: [
       ...(isComplete || isFragment || namesGaps ? [] : [incompleteAlert(report)]),
       ...deploymentAlerts(report),
-      ...riskAlerts(risks, isComplete, options, report.stacks),
+      ...riskAlerts(changes, risks, isComplete, options, report.stacks),
       ...protectionFacts(report.stacks, report.resources).map(({ text }) =>
         planAlert("security", "warning", text),
       ),
@@ -150,6 +151,7 @@ const deploymentAlerts = ({ diagnostics }: PlainPlan): PlanAlert[] =>
     : [];
 
 export function riskAlerts(
+  changes: readonly Resource[],
   risks: Risks,
   isComplete: boolean,
   { gated }: ViewOptions,
@@ -169,7 +171,9 @@ export function riskAlerts(
     });
   }
   const affectsData = alerts.some(({ kind }) => kind !== "obstacle");
-  const isStateless = isComplete && !affectsData && risks.has("destruction") && !risks.has("unknown");
+  const seemsStateless = isComplete && !affectsData && risks.has("destruction") && !risks.has("unknown");
+  // A stateful resource can lack an alert, as one whose data is reattached does, so ask the gate's test too.
+  const isStateless = seemsStateless && !changes.some((change) => meets(change, "stateful"));
 
   alerts.push(...detachedPolicies(risks).map(({ text }) => planAlert("security", "warning", text)));
 
