@@ -101,8 +101,13 @@ export function liveSource(plan: object): FieldSource | undefined {
   return source?.handle.isUsable ? source : undefined;
 }
 
-/** Whether the user's rules or a provider's response say which changes of a live report force replacement. */
+/**
+ * Whether the user's rules or a provider's response say which changes force replacement. A saved report does
+ * not record that.
+ */
 export function hasRules(report: PlainReport): boolean {
+  if (!isLive(report)) return false;
+
   const source = sourceOf(report);
   const { rules, providerDiff } = withCurrentNames(source.options ?? {});
   return source.hasRules === true || rules !== undefined || providerDiff !== undefined;

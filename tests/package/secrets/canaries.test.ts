@@ -63,6 +63,7 @@ test.each(Object.entries(PLANS))("no output for a plan shows a secret: %s", asyn
       keys,
       page,
       text: whyreplace.toText(plan),
+      alerts: whyreplace.toAlerts(plan),
       compared: whyreplace.comparePlans(plan, plan),
     }),
   ).toEqual([]);
