@@ -482,6 +482,34 @@ describe("strict hosts", () => {
     });
   });
 
+  test.each(["readonly compact", ""])(
+    "<why-replace %s> loads no WebAssembly while it waits for a report",
+    async (attributes) => {
+      const report = (await hosts.load()).review(terraformPlan()).toJSON();
+      const policy = "default-src 'none'; script-src 'self'; img-src data:";
+      const earlier = hosts.site.requests.length;
+
+      await within({ policy, body: `<why-replace ${attributes}></why-replace>` }, async (host) => {
+        await host.page.waitForFunction(() => customElements.get("why-replace"));
+        // The element starts its first analysis from a timer, and this one follows it.
+        await host.element().evaluate(async (element) => {
+          await Reflect.get(element, "updateComplete");
+          await new Promise((resolve) => setTimeout(resolve));
+        });
+        await host.set({ report });
+        await host.title().waitFor();
+
+        expect(await host.element().locator(".failure").count()).toBe(0);
+        expect(hosts.site.requests.slice(earlier).filter((each) => each.includes("module-text"))).toEqual([]);
+      });
+    },
+  );
+
+  test("rules alone are validated", () =>
+    within({ policy: STRICT, body: slotted({ rules: { "*": { size: "interger" } } }) }, async (host) => {
+      await expect.poll(() => host.element().locator("#rules-problem").innerText()).toContain("interger");
+    }));
+
   test("a missing file", async () => {
     cpSync(join(hosts.folder, "package", "element.js"), join(hosts.folder, "alone.js"));
     const host = await hosts.show({ body: SPURIOUS, element: "./alone.js" });

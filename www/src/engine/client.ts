@@ -34,6 +34,10 @@ export class WorkerClient {
     private readonly onLoad?: () => void,
   ) {}
 
+  get hasModule(): boolean {
+    return this.#hasModule;
+  }
+
   /** Whether it waits for the module to download and compile. */
   get isStarting(): boolean {
     return this.#started !== undefined && !this.#hasModule;
