@@ -16,6 +16,9 @@ test.each<[name: string, text: string, inputs: object]>([
   ["the other kind of comment", "// old\n# new\na: 1\n// new\na: 2", { old: "# new\na: 1", new: "a: 2" }],
   ["an indented marker", "# old\na: |\n  # new\n# new\na: 2", { old: "a: |\n  # new", new: "a: 2" }],
   ["a longer comment", "// old\n// new value\n[1]\n// new\n[2]", { ...PAIR, old: "// new value\n[1]" }],
+  ["capitals", "// Old\n[1]\n// NEW\n[2]\n// Rules\n{}", { ...PAIR, rules: "{}" }],
+  ["capitals in only one marker", "// old\n[1]\n// New\n[2]", PAIR],
+  ["a capitalized comment", "// old\n// New\n[1]\n// new\n[2]", { ...PAIR, old: "// New\n[1]" }],
   ["numbers that are data", "# old\n2\n# new\n4", { old: "2", new: "4" }],
   ["line numbers", " 8# old\n 99: a\n10# new\n11  - b", { old: "9: a", new: "  - b" }],
   ["line numbers with a gap", "1 # old\n2 a:\n3\n4   b: 1\n5 # new\n6 6", { old: "a:\n\n  b: 1", new: "6" }],
@@ -32,7 +35,8 @@ test.each<[name: string, text: string]>([
   ["a repeated marker", "# old\na: 1\n# new\na: 2\n# new\nb: 2"],
   ["documents and a plan", "// old\n[1]\n// new\n[2]\n// plan\n[]"],
   ["both kinds of markers", "// old\n[1]\n# new\n[2]"],
-  ["capitals", "// Old\n[1]\n// New\n[2]"],
+  ["capitals after #", "# Old\n[1]\n# New\n[2]"],
+  ["a colon after a marker", "// old:\n[1]\n// new:\n[2]"],
 ])("does not read a block with %s", (_, text) => {
   expect(inputsOfBlocks([text])).toBeUndefined();
 });

@@ -96,11 +96,14 @@ test.each<{ name: string; attributes?: string; slots?: string; properties?: obje
   expect(await host.page.locator("why-replace > pre").isVisible()).toBe(false);
 });
 
-test("a block that cannot be read stays visible until the element has input", async () => {
+test("a block that cannot be read stays visible, with a note, until the element has input", async () => {
   const host = await hosts.show({ body: "<why-replace compact><pre>// old\n[1]</pre></why-replace>" });
   const block = host.page.locator("why-replace > pre");
-  await host.page.locator("#old-field").waitFor();
+  expect(await host.element().locator(".note").innerText()).toMatchInlineSnapshot(
+    `"This block needs the lines // old and // new, or // plan, then optionally // rules."`,
+  );
   expect(await block.isVisible()).toBe(true);
+  expect(await host.page.locator("#old-field").count()).toBe(0);
 
   await host.set({ old: "[1]", new: "[2]" });
   await host.title().waitFor();

@@ -6,12 +6,15 @@ import styles from "./element.css?inline";
 import { DOCUMENTS, hasInput, NO_RULES } from "./engine/inputs.js";
 import { type BlockInputs, blocksIn, inputsOfBlocks, textOfBlock } from "./input/code-block.js";
 import { withoutIndentation } from "./input/host-values.js";
-import { showIf, type View } from "./ui/text.js";
+import type { View } from "./ui/text.js";
 import { WhyReplace } from "./why-replace.js";
 
 const SLOTS = [...DOCUMENTS, "rules", "precomputed"] as const;
 
 type SlotName = (typeof SLOTS)[number];
+
+const UNREAD_BLOCK = html`<slot></slot>
+  <p class="note">This block needs the lines <code>// old</code> and <code>// new</code>, or <code>// plan</code>, then optionally <code>// rules</code>.</p>`;
 
 class EmbeddedWhyReplace extends WhyReplace {
   static override readonly styles = [WhyReplace.styles, unsafeCSS(styles)];
@@ -61,7 +64,7 @@ class EmbeddedWhyReplace extends WhyReplace {
 
   /** A code block that cannot be read stays visible, so that the page keeps its example. */
   protected override render(): View {
-    return [showIf(this.#hasUnreadBlock && !hasInput(this), html`<slot></slot>`), super.render()];
+    return this.#hasUnreadBlock && !hasInput(this) ? UNREAD_BLOCK : super.render();
   }
 
   #start(): void {
