@@ -52,7 +52,10 @@ export interface Resource extends ResourceFields, Readonly<PlanFields> {
   readonly fixes: Fix[];
   /** Whether there is an effective change, as opposed to equivalent values. */
   readonly reallyChanges: ReallyChanges;
-  /** The outcomes if the suggested rules are accepted. */
+  /**
+   * The outcomes if the suggested rules are accepted. They do not show that the values are equivalent,
+   * because a suggestion can hide a real change. Read `reallyChanges` instead.
+   */
   readonly suggested: SuggestedOutcomes;
   /** Every path at which the values differ or cannot be compared. */
   readonly findings: Finding[];
@@ -60,7 +63,10 @@ export interface Resource extends ResourceFields, Readonly<PlanFields> {
   readonly affects: Affects;
   /** Lists and maps whose findings share one cause, such as reordering. */
   readonly groups: Group[];
-  /** The diff as reports show it. Absent from reports that were saved before 0.6.0 or shared without values. */
+  /**
+   * The whole diff, including the rows that reports hide, such as the `computed` ones. Absent from reports
+   * that were saved before 0.6.0 or shared without values.
+   */
   readonly rows?: DiffRow[];
   /** Rule and fact coverage of the keys that differ. Absent in plans, and in reports from earlier releases. */
   readonly coverage?: Coverage;

@@ -13,6 +13,8 @@ pub struct Impact {
     pub destruction: Destruction,
     /// `yes`: data is deleted without a backup, assuming the worst for hidden settings. `possible`: the
     /// object may be stateful, or the action that deletes its data is conditional.
+    /// `no` does not mean that a change is safe: a database that leaves a snapshot is still replaced by an
+    /// empty one. Call `toAlerts` to show the risks, and `gate` to block them.
     pub data_loss: DataLoss,
     /// Whether the object is destroyed and its type has no data-loss coverage, or the effect of an update is not known.
     pub unknown_type: bool,

@@ -150,11 +150,13 @@ pub struct Resource {
     /// The planned action. For a pair of documents, the action that the engine derives from `providerDiff`,
     /// if given.
     pub happens: Option<Happens>,
-    /// The outcome of a strict comparison, without normalizers.
+    /// The outcome of a strict comparison, without normalizers. It does not say what a tool will do: for
+    /// that, read `happens` in a plan, and `conclusion` for two documents.
     pub plain: Outcome,
     /// The outcome with all rules applied.
     pub verdict: Verdict,
-    /// Difference counts by class.
+    /// Difference counts by class. They do not say whether a change is real: `"80"` against `80` counts as
+    /// `real` until a rule resolves it. Read `reallyChanges` instead.
     pub counts: Counts,
     /// The root of the cascade that affects this resource.
     pub caused_by: Option<CausedBy>,

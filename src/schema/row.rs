@@ -35,6 +35,8 @@ pub struct DiffRow {
     pub kind: ChangeKind,
     pub old: Option<ShownValue>,
     pub new: Option<ShownValue>,
+    /// How the rules and provider facts classify the difference. It is `real` until one of them resolves it,
+    /// even for `"80"` against `80`. To learn whether the values are equivalent, read `reallyChanges`.
     pub class: Classification,
     pub cause: Cause,
     pub really_changes: ReallyChanges,

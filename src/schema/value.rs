@@ -149,7 +149,8 @@ pub struct UnlistedKey {
 pub struct ShownValue {
     /// The value's type. For a secret, the type of the wrapped value, if known.
     pub r#type: ValueType,
-    /// The value's source text; null if it is redacted, or if the input does not show it.
+    /// The value as JSON; null if it is redacted, or if the input does not show it. Inside a list or map, it
+    /// can contain Pulumi's markers, such as the UUID that stands for an unknown value in any tool's plan.
     pub text: Option<String>,
     /// For display only: a redacted value that is not marked as a whole, as JSON with `(secret)` in place of each secret, or
     /// `(changed secret)` if the old value has a different one.

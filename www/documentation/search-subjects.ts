@@ -73,6 +73,7 @@ export const SUBJECTS: Record<string, Record<string, string>> = {
   "javascript.html": {
     "use-it-from-javascript": "library, SDK, programmatically",
     "show-your-tools-plan": "custom deployment tool, review()",
+    "preview-a-plan-in-your-application": "toAlerts(), portal, React",
     "deciding-an-action": "diff(), whyreplace/diff, diff engine, planner",
     "explaining-a-change": "compare()",
   },
