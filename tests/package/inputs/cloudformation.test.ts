@@ -429,6 +429,22 @@ describe("evaluation", () => {
     expect(predict({}, template).stacks[0]?.complete).toBe(false);
   });
 
+  test("the note on a changed type has commands that the CDK accepts", () => {
+    const failure = recorded("dynamodb-table-v2").diagnostics.find(({ code }) => code === FAILS);
+    expect(failure?.notes[0]).toContain("`cdk orphan --unstable=orphan`");
+  });
+
+  test.each(["Function", "StateMachine"])("the DeploymentPreference of a SAM %s makes no cycle", (name) => {
+    const template = single(`AWS::Serverless::${name}`, {
+      DeploymentPreference: { Alarms: [{ Ref: "It" }] },
+    });
+    const hasCycle = (now: Json) =>
+      predict({}, now).diagnostics.some(({ message }) => /circular/.test(message));
+
+    expect(hasCycle({ Transform: "AWS::Serverless-2016-10-31", ...template })).toBe(false);
+    expect(hasCycle(template)).toBe(true);
+  });
+
   test("NoEcho values never appear", () => {
     const secret = (Default: string, value: unknown) => ({
       Parameters: { Key: { Type: "String", NoEcho: "true", Default } },

@@ -239,11 +239,11 @@ fn is_api_id(target: &Transition, attribute: &str) -> bool {
 }
 
 /// Orders resources after those that they reference (Kahn's algorithm, linear). Resources in or behind a cycle are returned second.
-pub fn dependency_order(resources: &Transitions) -> (Vec<usize>, Vec<usize>) {
+pub fn dependency_order(resources: &Transitions, has_transform: bool) -> (Vec<usize>, Vec<usize>) {
     let count = resources.all.len();
     // For each resource, the number of its references to resources that are not ordered yet.
     let mut waiting = vec![0_usize; count];
-    // How many of those are in a `DeploymentPreference`, which SAM moves to a resource of its own.
+    // How many of those are in a `DeploymentPreference`, which the transform moves to its own resource.
     let mut detached = vec![0_usize; count];
     let mut users = vec![Vec::new(); count];
     for (user, resource) in resources.all.iter().enumerate() {
@@ -252,8 +252,9 @@ pub fn dependency_order(resources: &Transitions) -> (Vec<usize>, Vec<usize>) {
             if let Some(used) = resources.index.get(id)
                 && !is_api_id(&resources.all[*used], attribute)
             {
-                let is_detached = property == "DeploymentPreference"
-                    && resource.latest().r#type == "AWS::Serverless::Function";
+                let is_detached = has_transform
+                    && property == "DeploymentPreference"
+                    && resource.latest().r#type.starts_with("AWS::Serverless::");
                 waiting[user] += 1;
                 detached[user] += usize::from(is_detached);
                 users[*used].push((user, is_detached));

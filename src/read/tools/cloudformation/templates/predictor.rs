@@ -191,7 +191,7 @@ impl<'p> StackPredictor<'p> {
     ) where
         'p: 'u,
     {
-        let (ordered, cyclic) = dependency_order(&update.resources);
+        let (ordered, cyclic) = dependency_order(&update.resources, update.has_transform);
         if !cyclic.is_empty() {
             let ids = listed(cyclic.iter().map(|index| update.resources.all[*index].id.as_str()), ", ");
             self.builder.report(Code::PlanIncomplete, format!("a circular dependency affects {ids}"), None);

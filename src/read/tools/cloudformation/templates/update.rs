@@ -35,6 +35,7 @@ pub struct StackUpdate<'s> {
     deployed: &'s Template,
     pub parameters: StackParameters,
     pub resources: Transitions<'s>,
+    pub has_transform: bool,
     /// Old and new.
     pub outputs: [Expr; 2],
     /// Keyed by `Stack.Outputs.Name`.
@@ -63,7 +64,8 @@ impl<'s> StackUpdate<'s> {
 
         let resources = resources(templates, &evaluators, has_same_scope);
         let outputs = [OLD, NEW].map(|side| outputs(templates[side], &evaluators[side]));
-        report_evaluation(templates, &resources, &evaluators, problems);
+        let has_transform = evaluators.iter().any(Evaluator::has_transform);
+        report_evaluation(templates, &resources, &evaluators, has_transform, problems);
         drop(evaluators);
 
         StackUpdate {
@@ -72,6 +74,7 @@ impl<'s> StackUpdate<'s> {
             deployed,
             parameters,
             resources,
+            has_transform,
             outputs,
             nested_outputs: OutputChanges::new(),
         }
@@ -208,10 +211,10 @@ fn report_evaluation(
     templates: [Cursor; 2],
     resources: &Transitions,
     evaluators: &[Evaluator; 2],
+    has_transform: bool,
     problems: &mut Vec<Problem>,
 ) {
     // Report undefined references only if nothing is unexpanded, because a transform may define them.
-    let has_transform = evaluators.iter().any(Evaluator::has_transform);
     let unexpanded = transforms::unexpanded(templates, resources, has_transform);
     problems.extend(unexpanded.or_else(|| unresolved_references(resources)));
 

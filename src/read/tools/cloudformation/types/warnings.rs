@@ -47,7 +47,7 @@ fn type_change(resource: &Transition) -> Option<Problem> {
         old.r#type,
         resource.latest().r#type
     );
-    let note = "If both types describe the same object, deploy `DeletionPolicy: Retain`, remove the resource, then import it as the new type (with the CDK, use `cdk orphan` and `cdk import`). Otherwise, use another logical ID.";
+    let note = "If both types describe the same object, deploy `DeletionPolicy: Retain`, remove the resource, then import it as the new type (with the CDK, use `cdk orphan --unstable=orphan` and `cdk import`). Otherwise, use another logical ID.";
     Some(Problem::new(Code::DeploymentFails, message, None).with_note(note))
 }
 
