@@ -1,6 +1,6 @@
 // An unknown value that forces replacement gets a step of its own if the provider may compute it.
 
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { type Plan, review } from "whyreplace";
 import { planText } from "../../support/plan-text.js";
 import { plan, text } from "../../support/rule-inputs.js";
@@ -67,4 +67,63 @@ test("a dependent does not", () => {
   const { resources, causes } = review(input);
   expect(causes.flatMap(({ affects }) => affects)).toEqual([0]);
   expect(resources[0]?.fixes.filter((fix) => fix.text.includes("provider computes"))).toEqual([]);
+});
+
+describe("an unknown argument without a source", () => {
+  const VARIABLE = { references: ["var.category"] };
+
+  function resourceWith(root: Values, variables: Values = {}) {
+    const isInModule = "module_calls" in root;
+    const change = {
+      actions: ["delete", "create"],
+      before: { category: "other" },
+      after: {},
+      after_unknown: { category: true },
+      replace_paths: [["category"]],
+    };
+    const address = `${isInModule ? "module.m." : ""}acme_app.main`;
+    return review({
+      format_version: "1.2",
+      variables,
+      resource_changes: [{ address, type: "acme_app", change }],
+      configuration: { root_module: root },
+    }).resources[0];
+  }
+
+  const using = (category: Values) => ({
+    resources: [{ address: "acme_app.main", type: "acme_app", expressions: { category } }],
+  });
+  const inRoot = (value: unknown, category = VARIABLE) =>
+    resourceWith(using(category), { category: { value } });
+  const inModule = (expressions: Values, fallback: unknown, value: unknown = null) => {
+    const module = { ...using(VARIABLE), variables: { category: { default: fallback } } };
+    return resourceWith(
+      { module_calls: { m: { source: "./m", expressions, module } } },
+      { category: { value } },
+    );
+  };
+
+  test.each([
+    ["a root variable", () => inRoot(null)],
+    [
+      "a member of a variable",
+      () => inRoot({ name: null }, { references: ["var.category.name", "var.category"] }),
+    ],
+    ["a module's default", () => inModule({}, null)],
+    ["a module's argument", () => inModule({ category: constant(null) }, "a")],
+    ["a variable that is passed on", () => inModule({ category: VARIABLE }, "a")],
+  ])("may not change on every run if %s is null", (_, input) => {
+    const resource = input();
+
+    expect(resource?.because).toMatchObject([{ path: "category", event: null }]);
+    expect(resource?.fixes[0]?.text).toContain("If `category` uses a function such as");
+  });
+
+  test.each([
+    ["only a function", () => resourceWith(using({}))],
+    ["a variable that is set", () => inRoot("a")],
+    ["an argument that overrides a null default", () => inModule({ category: VARIABLE }, null, "a")],
+  ])("changes on every run if it has %s", (_, input) => {
+    expect(input()?.because).toMatchObject([{ path: "category", event: "each-run" }]);
+  });
 });

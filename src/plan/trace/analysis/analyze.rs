@@ -272,7 +272,7 @@ impl ReviewedPlan {
             let is_regenerated = || !has_other_pending && is_generated_trigger(change, reviewed, attribute);
             (attribute.diagnosis, attribute.fact) = if attribute.is_unreturned {
                 (Diagnosis::NotReadBack, None)
-            } else if attribute.changes_each_run || is_regenerated() {
+            } else if may_change_each_run(change, &attribute.difference) || is_regenerated() {
                 (Diagnosis::EachRun, None)
             } else {
                 diagnoser.diagnose(&attribute.difference, attribute.reverts_drift)
@@ -373,7 +373,18 @@ fn input_change(prior: &Document, new: &Document, path: &Path) -> InputChange {
     }
 }
 
+/// Whether only a function can make a value unknown. A null argument leaves its value to the provider.
 fn changes_each_run(change: &ResourceChange, difference: &AssessedDifference) -> bool {
+    if !may_change_each_run(change, difference) {
+        return false;
+    }
+
+    let trace = change.written.as_ref().and_then(|written| written.trace(&difference.path.0));
+    !trace.is_some_and(|trace| trace.has_null_variable)
+}
+
+/// Whether a configured value is unknown, although it depends on no resource.
+fn may_change_each_run(change: &ResourceChange, difference: &AssessedDifference) -> bool {
     let name = difference.property();
     let feeds_property = |used: &Dependency| used.property.as_ref() == Some(&name);
     difference.class == Classification::Unknown

@@ -142,7 +142,7 @@ pub enum Diagnosis {
     NotRecorded,
     /// The new value is known after apply.
     Unknown,
-    /// A function returns a new value on every run.
+    /// A function may return a new value on every run.
     EachRun,
     /// A name differs only in a timestamp.
     Timestamp,

@@ -8,6 +8,7 @@ use super::written::expressions;
 use crate::model::address::{WantedInstance, parts, without_instances};
 use crate::model::{AttributeTrace, DependsOn, ModuleInputs, TracedOrigin};
 use crate::schema::{EditSource, EditSourceKind};
+use json_diff::json::NodeKind;
 use resource_diff::syntax::cursor::Cursor;
 
 /// The limit on references followed per attribute.
@@ -139,7 +140,9 @@ impl Tracer<'_> {
                     self.input(module, (caller, call), name, is_sole);
                 }
                 ("var", Some(name), None) => {
-                    let value = self.variables.and_then(|all| all.get(name)?.get("value"));
+                    let variable = self.variables.and_then(|all| all.get(name));
+                    self.note_null(variable, "value");
+                    let value = variable.and_then(|variable| variable.get("value"));
                     self.push(origin(EditSourceKind::Value, value));
                 }
                 ("local", ..) if is_editable => self.push(origin(EditSourceKind::Value, None)),
@@ -163,8 +166,10 @@ impl Tracer<'_> {
         let argument = EditSource::new(EditSourceKind::Argument, &module.address(), name);
         let argument = caller.external().is_none().then_some(argument);
         let Some(expression) = call.get("expressions").and_then(|all| all.get(name)) else {
+            self.note_null(module.cursor.get("variables").and_then(|all| all.get(name)), "default");
             return self.trace.unset.extend(argument);
         };
+        self.note_null(Some(expression), "constant_value");
 
         let references = references_of(expression, call);
         let origins_before = self.trace.origins.len();
@@ -176,6 +181,16 @@ impl Tracer<'_> {
             let constant = expression.get("constant_value").and_then(json);
             self.push(TracedOrigin { value: None, argument, constant, is_sole, is_per_instance: false });
         }
+    }
+
+    /// Records whether a variable's value, which is the member `key` of `holder`, is null. A null inside it
+    /// counts too, because an expression may select that.
+    fn note_null(&mut self, holder: Option<Cursor>, key: &str) {
+        let Some((document, node)) = holder.map(Cursor::location) else { return };
+        let Some(value) = document.member(node, key) else { return };
+
+        self.trace.has_null_variable |=
+            document.descendants(value).any(|inner| document.kind(inner) == NodeKind::Null);
     }
 
     fn push(&mut self, origin: TracedOrigin) {
