@@ -1,16 +1,19 @@
 //! The changed attributes that a rule looks at, and the part of them that it advises on.
 
 use super::ignore_paths::{ignored_property, is_addressable};
+use super::related_changes::changes_definition;
 use super::situation::{Advice, Edit, Situation};
 use super::subject::{MAX_PROPERTIES, Subject, is_named};
 use crate::model::{ATTRIBUTES, ResourceChange, Section, Truth};
+use crate::plan::impact::lossy_settings;
 use crate::plan::trace::{
     CausalAttribute, ChangeId, Diagnosis, InputChange, ReviewedPlan, is_named_by_step, is_replaced_by_option,
     with_ids,
 };
 use crate::providers::quirks::attribute_names;
+use crate::providers::stateful::is_same_name;
 use crate::resource::{KnownValue, ReviewedResource, is_masked_by_service};
-use crate::schema::{Cause, ChangedBy, DiffRow, FixedProperty, ReallyChanges};
+use crate::schema::{Action, Cause, ChangedBy, DiffRow, FixedProperty, ReallyChanges};
 use crate::secrets::Masking;
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
@@ -293,18 +296,44 @@ impl<'p> ChangedAttributes<'p> {
         self.change.is_dynamic() && attribute.input != InputChange::Edited
     }
 
+    /// Whether a forcing value is the ID both of this resource and of another that one of these actions
+    /// destroys, as for a bucket and its policy.
+    pub fn shares_id(&self, attribute: &CausalAttribute, actions: &[Action]) -> bool {
+        if !attribute.difference.forces_replace {
+            return false;
+        }
+
+        let old = &self.reviewed.documents.old;
+        attribute.path().find(old).is_some_and(|node| self.plan.shares_id(self.index, old.raw(node), actions))
+    }
+
+    /// Whether the resource's own ID may also be a reference to a destroyed object. A replaced one counts
+    /// only if the value is unknown, and the input does not show its references.
+    fn may_name_lost_object(&self, attribute: &CausalAttribute) -> bool {
+        let is_untraced = attribute.is_unknown() && self.change.written.is_none();
+        let actions: &[Action] =
+            if is_untraced { &[Action::Replace, Action::Delete] } else { &[Action::Delete] };
+        self.shares_id(attribute, actions)
+    }
+
+    /// Whether a forcing attribute names a block that changes with it. Ignoring only the name is invalid.
+    fn changes_definition(&self) -> bool {
+        let differences = &self.plan.analysis(self.index).differences;
+        self.is_replaced() && changes_definition(&self.reviewed.documents, differences, &self.attributes)
+    }
+
     /// A caller cannot add lifecycle options to a downloaded module.
     pub fn can_ignore(&self) -> bool {
-        let is_external =
-            self.change.written.as_ref().is_some_and(|written| written.external_module.is_some());
-        if is_external
+        if self.is_external()
             || !self.guarded.is_empty()
+            || self.changes_definition()
             || self.attributes.iter().any(|attribute| {
                 attribute.is_security_setting
                     || matches!(attribute.diagnosis, Diagnosis::ProviderSetting | Diagnosis::NotRecorded)
                     || self.is_read_only(attribute)
                     || !self.is_addressable(attribute)
                     || self.survives_ignoring(attribute)
+                    || self.may_name_lost_object(attribute)
             })
         {
             return false;
@@ -482,7 +511,11 @@ fn own_attributes<'p>(
         attributes.retain(|attribute| !may_be_masked_unknown(change, attribute));
     }
 
-    let is_computed = |attribute: &&CausalAttribute| is_probably_computed(change, attribute);
+    // Keep an unknown setting that may lose data, so that the loss gets its own advice.
+    let lossy = lossy_settings(plan, index);
+    let is_computed = |attribute: &&CausalAttribute| {
+        is_probably_computed(change, attribute) && !is_among(attribute, &lossy)
+    };
     // A computed value with no source in the plan is a result of the update, not another cause. If only such
     // values accompany the incidental attributes, keep those attributes.
     let is_result = |attribute: &&CausalAttribute| {
@@ -514,6 +547,13 @@ fn own_attributes<'p>(
         .filter(|attribute| plan.is_own(index, attribute) && is_input(attribute))
         .take(MAX_PROPERTIES + 1)
         .collect()
+}
+
+/// Whether an attribute is one of the settings at these dotted paths, or is around one or inside one.
+pub fn is_among(attribute: &CausalAttribute, settings: &[&str]) -> bool {
+    settings.iter().any(|setting| {
+        attribute.path().keys().zip(setting.split('.')).all(|(key, name)| is_same_name(key, name))
+    })
 }
 
 /// Plan text prints a sensitive value that is known after apply like one that the configuration adds.

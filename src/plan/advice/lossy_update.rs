@@ -6,37 +6,34 @@
 //! ~ engine_version          = "15.7" -> "15.4"   then the advice that an ordinary update would get
 //! ```
 
-use super::attributes::ChangedAttributes;
+use super::attributes::{ChangedAttributes, is_among};
 use super::rank::demote_partial_fixes;
 use super::review::{print_complete_undo, restrict_to_questions};
 use super::situation::{Advice, Situation};
 use crate::plan::impact::lossy_settings;
-use crate::plan::trace::CausalAttribute;
-use crate::providers::stateful::is_same_name;
 
 /// Runs the advice rules on some attributes.
 type AttributeRules = fn(&ChangedAttributes) -> Vec<Advice>;
 
-/// `None` unless one of the attributes loses data.
+/// `None` unless the update loses data, or may.
 pub fn advise(changed: &ChangedAttributes, rules: AttributeRules) -> Option<Vec<Advice>> {
     let settings = lossy_settings(changed.plan, changed.index);
-    let is_lossy = |attribute: &CausalAttribute| settings.iter().any(|each| overlaps(attribute, each));
-    if changed.has_too_many || !changed.attributes.iter().any(|attribute| is_lossy(attribute)) {
+    if settings.is_empty() || changed.attributes.is_empty() || changed.has_too_many {
         return None;
     }
 
-    let (lossy, others) = (changed.part(&is_lossy), changed.part(&|attribute| !is_lossy(attribute)));
-    let mut advice = advice_on_loss(&lossy, rules);
+    // The lossy part is empty if another resource supplies the setting, or the input hides its values.
+    let lossy = changed.part(&|attribute| is_among(attribute, &settings));
+    let mut advice = if lossy.attributes.is_empty() { Vec::new() } else { advice_on_loss(&lossy, rules) };
+
+    let others = changed.part(&|attribute| !is_among(attribute, &settings));
     if !others.attributes.is_empty() {
-        advice.extend(advice_beside_loss(&others, rules));
+        let is_loss_reviewed =
+            advice.first().is_some_and(|lead| !lead.is_for_questions || lead.undo.is_some());
+        advice.extend(advice_beside_loss(&others, rules, is_loss_reviewed));
         demote_partial_fixes(&mut advice);
     }
     Some(advice)
-}
-
-/// Whether an attribute is the setting at a dotted path, or is around it or inside it.
-fn overlaps(attribute: &CausalAttribute, setting: &str) -> bool {
-    attribute.path().keys().zip(setting.split('.')).all(|(key, name)| is_same_name(key, name))
 }
 
 fn advice_on_loss(lossy: &ChangedAttributes, rules: AttributeRules) -> Vec<Advice> {
@@ -52,7 +49,12 @@ fn advice_on_loss(lossy: &ChangedAttributes, rules: AttributeRules) -> Vec<Advic
 }
 
 /// As for an ordinary update, a review prints this advice only if it is notable, and never an undo instead.
-fn advice_beside_loss(others: &ChangedAttributes, rules: AttributeRules) -> Vec<Advice> {
+/// `is_loss_reviewed` tells whether a review prints advice on the loss, without which it omits this too.
+fn advice_beside_loss(
+    others: &ChangedAttributes,
+    rules: AttributeRules,
+    is_loss_reviewed: bool,
+) -> Vec<Advice> {
     let mut advice = rules(others);
     restrict_to_questions(others, &mut advice);
 
@@ -61,7 +63,7 @@ fn advice_beside_loss(others: &ChangedAttributes, rules: AttributeRules) -> Vec<
 
     for each in &mut advice {
         each.is_beside_loss = true;
-        each.is_for_questions |= !each.notable && !each.recurring;
+        each.is_for_questions |= !is_loss_reviewed || !(each.notable || each.recurring);
         each.undo = None;
     }
     advice

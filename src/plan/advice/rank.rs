@@ -52,10 +52,11 @@ fn supersedes(fix: &Advice, guess: &Advice) -> bool {
 }
 
 /// A recommended fix stands alone. Otherwise, the best way to undo the change goes with the ways to make it.
-/// If an update loses data, the best advice on its other attributes follows.
+/// If an update loses data, the best advice on its other attributes follows, but never leads.
 fn mark_primary(plan: &ReviewedPlan, ranked: &mut [Advice]) {
     let can_lead = |advice: &Advice| advice.kind != FixKind::Protect && !is_needless(plan, advice);
-    let first = |when| ranked.iter().position(|each| each.when == when && can_lead(each));
+    let first =
+        |when| ranked.iter().position(|each| each.when == when && !each.is_beside_loss && can_lead(each));
     let recommended = first(FixWhen::Recommended);
     let lead = recommended.or_else(|| first(FixWhen::IfUnintended));
     let lead_change = lead.map(|lead| ranked[lead].change);

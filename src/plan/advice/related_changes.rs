@@ -3,12 +3,15 @@
 use crate::model::{ATTRIBUTES, ResourceChange, Truth};
 use crate::plan::trace::{CausalAttribute, is_derived, is_named_by_step};
 use crate::resource::{AssessedDifference, Documents, ReviewedResource};
-use crate::schema::{Classification, ReallyChanges};
+use crate::schema::{ChangeKind, Classification, ReallyChanges};
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
 use resource_diff::syntax::cursor::Cursor;
 
 pub const MAX_OTHER_CHANGES: usize = 20;
+
+/// The list that defines a table's keys, in Terraform, Pulumi and a template.
+const DEFINITION_LISTS: [&str; 3] = ["attribute", "attributes", "AttributeDefinitions"];
 
 /// Returns the paths that belong to the forcing attributes, such as the definition of a renamed key, or the pod labels that a
 /// selector must match.
@@ -53,6 +56,59 @@ pub fn related_changes(
         (is_copy || is_part_of_alias).then(|| path.clone())
     });
     related.take(MAX_OTHER_CHANGES).collect()
+}
+
+/// Whether the block that a forcing attribute names is added, removed or renamed with it.
+pub fn changes_definition(
+    documents: &Documents,
+    differences: &[AssessedDifference],
+    attributes: &[&CausalAttribute],
+) -> bool {
+    differences.iter().filter(|each| each.class == Classification::Different).any(|each| {
+        is_key_definition(documents, each, attributes)
+            || attributes.iter().any(|attribute| defines(documents, &each.path, attribute.path()))
+    })
+}
+
+/// Whether a difference adds or removes the definition of a forcing key, such as the `attribute` block of a
+/// sort key. A table must define exactly the keys that it and its indexes use.
+pub fn is_key_definition(
+    documents: &Documents,
+    difference: &AssessedDifference,
+    attributes: &[&CausalAttribute],
+) -> bool {
+    let path = &difference.path;
+    if !is_in_block(path) || !DEFINITION_LISTS.contains(&path.first_name().as_str()) {
+        return false;
+    }
+
+    let side = if difference.kind == ChangeKind::Add { &documents.new } else { &documents.old };
+    let Some(block) = path.find(side).map(|node| Cursor::at(side, node)) else { return false };
+    let Some(name) = block.get("name").or_else(|| block.get("AttributeName")) else { return false };
+
+    let (mut is_used_by_undone, mut is_used_by_kept) = (false, false);
+    for (property, value) in Cursor::root(side).members() {
+        if uses_key(&property, value, name.json()) {
+            let is_undone = attributes.iter().any(|attribute| attribute.difference.property() == property);
+            is_used_by_undone |= is_undone;
+            is_used_by_kept |= !is_undone;
+        }
+    }
+
+    // Keep an added definition if an index that the undo leaves needs it.
+    let is_still_needed = difference.kind == ChangeKind::Add && is_used_by_kept;
+    is_used_by_undone && !is_still_needed
+}
+
+/// Whether a property such as `range_key` or `KeySchema` has a name. For indexes, whether one of them has.
+fn uses_key(property: &str, value: Cursor, quoted_name: &str) -> bool {
+    let property = property.to_ascii_lowercase();
+    if property.contains("index") {
+        let mut settings = value.elements().flat_map(Cursor::members);
+        return settings.any(|(setting, value)| uses_key(&setting, value, quoted_name));
+    }
+
+    (property.ends_with("key") || property.contains("schema")) && value.json().contains(quoted_name)
 }
 
 /// Whether `path` is in a list of blocks that, on both sides, has one with the name that `forcing` refers to.

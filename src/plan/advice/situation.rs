@@ -282,6 +282,12 @@ pub struct Edit {
     pub may_be_default: bool,
     /// Whether it edits part of an attribute that accepts any type. The type of the whole may have changed too.
     pub is_inside_untyped: bool,
+    /// Whether a restored value is the ID both of the resource and of an object that the plan deletes.
+    pub may_name_deleted_object: bool,
+    /// The list of key definitions, if the edit leaves one of them unused.
+    pub unused_keys_in: Option<String>,
+    /// The same list, if the edit restores a key that it no longer defines.
+    pub missing_keys_in: Option<String>,
     /// The path of a name that is removed only because its old value looks generated.
     pub maybe_generated_name: Option<String>,
 }
@@ -382,7 +388,7 @@ crate::secrets::redact_fields! {
     TypeConversion: values is_literal is_in_collection is_shared snippet in_string source;
     ConvertedValue: label old_type recorded;
     InnerValue: label recorded;
-    Edit: properties forcing_values ignorable input source has_reference is_per_instance is_in_unseen_module is_sole_instance may_be_shifted is_literal adds_only may_be_default is_inside_untyped maybe_generated_name;
+    Edit: properties forcing_values ignorable input source has_reference is_per_instance is_in_unseen_module is_sole_instance may_be_shifted is_literal adds_only may_be_default is_inside_untyped may_name_deleted_object unused_keys_in missing_keys_in maybe_generated_name;
     EditedInput: module name is_local;
     MoveOutcome: doubt is_source_declared avoids is_joint;
     ValueSource: address is_data_source;

@@ -92,3 +92,26 @@ test("a replacement keeps the undo of its forcing attribute", () => {
   const plan = review(planText("replace", lines, "aws_db_instance"), { facts });
   expect(primaryFixes(plan)?.[0]).toEqual(undo('Set `db_name = "shop"`.'));
 });
+
+test.each([
+  ["an edit", '~ instance_class = "db.t3.small" -> "db.t3.large"'],
+  ["a value that is often managed", DOWNGRADE],
+])("a loss from an unknown value has the first advice, beside %s", (_, line) => {
+  const unknown = "~ backup_retention_period = 14 -> (known after apply)";
+  expect(primaryFixes(database(unknown, line))?.[0]).toEqual(primaryFixes(database(unknown))?.[0]);
+});
+
+test("a loss without advice leaves that on another attribute to the verbose report", () => {
+  const plan = database("~ backup_retention_period = (sensitive value)", DOWNGRADE);
+
+  expect(plan.resources[0]?.impact.dataLoss).not.toBe("no");
+  expect(primaryFixes(plan)?.map(({ kind }) => kind)).not.toContain("ignore");
+});
+
+test("a review undoes a possible loss before it advises on another attribute", () => {
+  const lines = ["~ backup_retention_days = 35 -> 7", '- zone = "1" -> null'];
+  const plan = text("update", lines, "azurerm_postgresql_flexible_server")();
+
+  expect(plan.resources[0]?.impact.dataLoss).toBe("possible");
+  expect(toMarkdown(plan)).toMatchSnapshot();
+});

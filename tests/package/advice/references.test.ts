@@ -62,8 +62,44 @@ describe("a resource with the ID of its bucket", () => {
     expect(ownKinds("aws_s3_bucket_versioning", bucket, VERSIONING)).toEqual(["review", "protect"]);
   });
 
-  test("is not told to point at the deleted bucket again", () => {
-    const deleted = {
+  const deleted = (type: string) => block(type, "will be destroyed", `- id = ${ID} -> null`);
+  const BY_NAME = becoming("aws_s3_bucket_public_access_block", '"acme-audit-logs"');
+  const RENAMED = becoming("aws_s3_bucket", '"acme-audit-logs"');
+  const UNDO = `Set \`bucket = ${ID}\`.`;
+
+  const fixesOf = (type: string, ...blocks: string[]) =>
+    review(blocks.join("")).resources.find((each) => each.type === type)?.fixes ?? [];
+
+  test.each([
+    ["a replaced bucket that has another dependent", [RENAMED, BY_NAME]],
+    ["a replaced bucket with an unknown name", [becoming("aws_s3_bucket", "(known after apply)")]],
+    ["a deleted bucket", [deleted("aws_s3_bucket")]],
+  ])("neither ignores an unknown value beside %s, nor calls it a reference", (_, others) => {
+    const fixes = fixesOf("aws_s3_bucket_versioning", ...others, VERSIONING);
+
+    expect(fixes.map(({ kind }) => kind)).toEqual(["keep", "protect"]);
+    expect(fixes[0]?.text).not.toContain("ignore_changes");
+  });
+
+  test.each([
+    ["aws_s3_bucket", "aws_s3_bucket_policy"],
+    ["aws_s3_bucket_notification", "aws_s3_bucket"],
+  ])("%s gets only a conditional undo beside a deleted %s", (type, other) => {
+    const fixes = fixesOf(type, becoming(type, '"acme-audit-logs"'), deleted(other));
+
+    expect(fixes[0]?.summary).toBe(`${UNDO} If that names a deleted object, restore it too.`);
+    expect(fixes.map(({ kind }) => kind)).not.toContain("ignore");
+  });
+
+  test("leaves the advice on a renamed bucket alone if it is only replaced", () => {
+    const fixes = fixesOf("aws_s3_bucket", RENAMED, BY_NAME, VERSIONING);
+
+    expect(fixes[0]?.summary).toBe(UNDO);
+    expect(fixes.map(({ kind }) => kind)).toContain("ignore");
+  });
+
+  test("gets the same condition if a local value supplies the name", () => {
+    const bucket = {
       address: "aws_s3_bucket.logs",
       actions: ["delete"],
       before: `{"id": ${ID}}`,
@@ -73,11 +109,12 @@ describe("a resource with the ID of its bucket", () => {
       ...replaced("aws_s3_bucket_notification.logs", "bucket", ID, '"acme-audit-logs"'),
       before: `{"id": ${ID}, "bucket": ${ID}, "same": true}`,
     };
-    const plan = JSON.parse(planOf([notification, deleted]));
+    const plan = JSON.parse(planOf([notification, bucket]));
     const expressions = { bucket: { references: ["local.bucket"] } };
     plan.configuration = { root_module: { resources: [{ address: notification.address, expressions }] } };
 
-    expect(leadOf(review(plan))?.kind).toBe("review");
+    expect(leadOf(review(plan))).toMatchObject({ kind: "keep", snippets: [] });
+    expect(leadOf(review(plan))?.summary).toMatchSnapshot();
   });
 
   test("does not make the bucket its dependent", () => {

@@ -40,7 +40,8 @@ type FixRanking = Pick<Fix, "primary" | "when"> & { notable?: boolean };
 export function defaultFixes({ roots: [root], dependents }: AdvisedGroup, options: FixOptions): Fix[] {
   const { isQuestion } = options;
   const { action } = happensTo(root);
-  const isRisky = action === "replace" || dataRisk(root) > 0 || dependents.some(isLost);
+  const isLossyUpdate = action === "update" && (dataRisk(root) > 0 || isLost(root));
+  const isRisky = action === "replace" || isLossyUpdate || dataRisk(root) > 0 || dependents.some(isLost);
   const isShown = ({ primary, when, notable }: FixRanking): boolean => {
     const isFromNewerRelease = !Object.hasOwn(WHEN_LABELS, when);
     const isRelevant = when !== "if-unintended" || notable || isQuestion || isRisky;
@@ -54,8 +55,7 @@ export function defaultFixes({ roots: [root], dependents }: AdvisedGroup, option
   const printed = (fixes: Fix[]) => fixes.filter((fix) => isShown(fix) && !isVerboseOnly(fix, root, options));
   if (!isQuestion) return printed(root.fixes.flatMap(forReview));
 
-  // If an update loses data, a question gets the plain undo of that loss too, instead of a guess at its cause.
-  const isLossyUpdate = action === "update" && dataRisk(root) > 0;
+  // If an update may lose data, a question gets the plain undo of that loss, not a guess at its cause.
   return printed(root.fixes.flatMap((fix) => (isLossyUpdate && fix.reviewText ? forReview(fix) : fix)));
 }
 

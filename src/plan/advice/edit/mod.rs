@@ -10,12 +10,12 @@ pub use current_value::{changes_content_hash, is_asset_name};
 pub use location::passed_through;
 
 use super::attributes::{ChangedAttributes, Selection};
-use super::related_changes::{MAX_OTHER_CHANGES, related_changes};
+use super::related_changes::{MAX_OTHER_CHANGES, is_key_definition, related_changes};
 use super::situation::{Edit, InnerValue};
 use crate::model::{ATTRIBUTES, ResourceChange, Truth};
 use crate::plan::trace::{CausalAttribute, overrides_generated_name};
 use crate::resource::{AssessedDifference, ReviewedResource};
-use crate::schema::{ChangeKind, Classification, DiffRow, FixedProperty, PropertyForm, ShownValue};
+use crate::schema::{Action, ChangeKind, Classification, DiffRow, FixedProperty, PropertyForm, ShownValue};
 use assignment::{AssignedValue, assignment};
 use current_value::{
     changes_digest, current_value, fits_in_sentence, has_unchanged_parts, is_digest, was_omitted,
@@ -72,6 +72,10 @@ impl Restoration<'_> {
             adds_only: self.adds_only(),
             may_be_default: may_be_default(changed, paths),
             is_inside_untyped: assigned.iter().any(|path| is_inside_untyped(changed.change, path)),
+            may_name_deleted_object: selected
+                .attributes
+                .iter()
+                .any(|attribute| !attribute.is_unknown() && changed.shares_id(attribute, &[Action::Delete])),
             maybe_generated_name: assigned
                 .iter()
                 .find(|path| self.was_generated(path) == Truth::Maybe)
@@ -79,8 +83,32 @@ impl Restoration<'_> {
             properties,
             ..Edit::default()
         };
+        self.add_key_definitions(&assigned, &mut edit);
         locate(selected, &assigned, &mut edit);
         edit
+    }
+
+    /// Names the list whose definitions must follow the restored keys, unless the edit restores it whole. It
+    /// may be a set, so an index would not identify them.
+    fn add_key_definitions(&self, assigned: &[Path], edit: &mut Edit) {
+        let Selection { changed, attributes, .. } = self.selected;
+        if !changed.is_replaced() {
+            return;
+        }
+
+        for difference in self.differences() {
+            let is_restored = || assigned.iter().any(|path| path.contains(&difference.path));
+            if !is_key_definition(&changed.reviewed.documents, difference, attributes) || is_restored() {
+                continue;
+            }
+
+            edit.is_literal = false;
+            if difference.kind == ChangeKind::Add {
+                edit.unused_keys_in = Some(difference.property());
+            } else {
+                edit.missing_keys_in = Some(difference.property());
+            }
+        }
     }
 
     fn differences(&self) -> &[AssessedDifference] {

@@ -65,7 +65,10 @@ pub fn lost_reference(changed: &ChangedAttributes) -> Option<Advice> {
     };
 
     let selected = changed.select(&|attribute| {
-        is_reference(attribute) && has_id(attribute, &[Action::Replace, Action::Delete])
+        // If a deleted object has the resource's own ID, it may be the dependent. Leave that to the undo.
+        is_reference(attribute)
+            && has_id(attribute, &[Action::Replace, Action::Delete])
+            && !changed.shares_id(attribute, &[Action::Delete])
     })?;
     // A known value in place of a deleted object's ID means that the reference was removed too.
     let is_still_referenced = selected

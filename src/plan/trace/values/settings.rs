@@ -54,18 +54,34 @@ impl ReviewedPlan {
         text: &str,
         actions: &[Action],
     ) -> bool {
+        let own = LazyCell::new(|| self.old_ids(index));
+        self.lost_ids().iter().any(|(other, id)| {
+            let action = self.happens(*other);
+            let other_may_be_dependent = || action == Action::Replace && own.contains(id) && is_root();
+            *other != index && actions.contains(&action) && has_segment(text, id) && !other_may_be_dependent()
+        })
+    }
+
+    /// Whether a JSON string is the ID both of a resource and of another object that one of these actions
+    /// destroys. That does not show which of the two refers to the other.
+    pub fn shares_id(&self, index: ChangeId, json: &str, actions: &[Action]) -> bool {
+        let is_value = |id: &String| id == json.trim_matches('"');
+        if !self.old_ids(index).iter().any(is_value) {
+            return false;
+        }
+
+        let mut others = self.lost_ids().iter().filter(|(other, id)| *other != index && is_value(id));
+        others.any(|(other, _)| actions.contains(&self.happens(*other)))
+    }
+
+    /// The destroyed objects that are searched, each with one of its IDs.
+    fn lost_ids(&self) -> &[(ChangeId, String)] {
         let is_lost = |index: &ChangeId| matches!(self.happens(*index), Action::Replace | Action::Delete);
         let ids = self.values.lost_ids.get_or_init(|| {
             let lost = self.ids().filter(is_lost);
             lost.flat_map(|index| self.old_ids(index).into_iter().map(move |id| (index, id))).collect()
         });
-
-        let own = LazyCell::new(|| self.old_ids(index));
-        ids.iter().take(SEARCHED * ATTRIBUTES.identities.len()).any(|(other, id)| {
-            let action = self.happens(*other);
-            let other_may_be_dependent = || action == Action::Replace && own.contains(id) && is_root();
-            *other != index && actions.contains(&action) && has_segment(text, id) && !other_may_be_dependent()
-        })
+        &ids[..ids.len().min(SEARCHED * ATTRIBUTES.identities.len())]
     }
 
     /// The prior IDs and ARNs of a resource, except those short enough to match by coincidence.
