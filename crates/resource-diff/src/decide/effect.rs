@@ -10,7 +10,7 @@ use crate::rules::{Cost, EqualityWord, ResolvedRules, Scope, Term, has_equality}
 use crate::syntax::cursor::Cursor;
 use json_diff::diff::{DiffSite, DocumentRefs};
 use json_diff::json::{Document, NodeId, NodeKind};
-use json_diff::kinds::ChangeKind;
+use json_diff::kinds::{ChangeKind, Dialect};
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
 use json_diff::sort::Order;
@@ -108,16 +108,27 @@ impl<'a> SiteContext<'a> {
     /// is `optional`.
     #[inline]
     pub fn classify(&self, classification: Classification) -> Classification {
-        let is_left_out = self.site.kind == ChangeKind::Delete
-            && self.old_is == OldIs::State
-            && !self.differences.counts_removed_keys
-            && self.differences.removed_inputs.binary_search(&self.property()).is_err()
-            && self.resolved().scope(Scope::Optional).is_none();
+        let ignores_omitted = self.old_is == OldIs::State && !self.differences.counts_removed_keys;
         match classification {
             Classification::Computed => Classification::Computed,
-            _ if is_left_out && self.is_property() => Classification::Unmanaged,
+            // If a `default` is a document, the differences lie inside the omitted property.
+            _ if ignores_omitted && self.of_property().is_unmanaged() => Classification::Unmanaged,
             classification => classification,
         }
+    }
+
+    /// Whether this is a top-level property that the new side omits, and that does not count as removed.
+    fn is_unmanaged(&self) -> bool {
+        // Pulumi treats a null property as omitted.
+        let is_pulumi = self.differences.pair_at(self.site.path).dialect == Dialect::Pulumi;
+        let is_omitted =
+            self.new.is_none_or(|new| is_pulumi && self.documents.new.kind(new) == NodeKind::Null);
+
+        self.old.is_some()
+            && is_omitted
+            && self.is_property()
+            && self.differences.removed_inputs.binary_search(&self.property()).is_err()
+            && self.resolved().scope(Scope::Optional).is_none()
     }
 
     /// The old and the new value, unredacted.

@@ -131,10 +131,16 @@ fn apply_word<'d>(terms: &[Term], index: usize, value: NormalValue<'d>) -> Resul
 fn with_default<'d>(term: &Term, earlier: &[Term], value: NormalValue<'d>) -> NormalValue<'d> {
     let fills_empty = earlier.iter().any(|term| term.word == Word::Equality(EqualityWord::EmptyIsMissing));
     let is_unset = absence::is_none(&value) || (fills_empty && absence::is_empty_value(&value));
-    match term.arguments.first() {
-        Some(default) if is_unset => NormalValue::Scalar(Scalar::of(default)),
-        _ => value,
+    let Some(default) = term.arguments.first() else { return value };
+    if !is_unset {
+        return value;
     }
+
+    // The argument is normalized like any value. After a decoder, it is already the decoded text.
+    let is_decoder = |term: &Term| term.word.equality().and_then(embedded::coding).is_some();
+    let after_decoder = earlier.rsplit(is_decoder).next().unwrap_or_default();
+    let argument = || NormalValue::Scalar(Scalar::of(default));
+    as_written(after_decoder, argument()).unwrap_or_else(|_| argument())
 }
 
 /// Applies a scalar-to-scalar normalizer.

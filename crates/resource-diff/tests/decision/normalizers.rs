@@ -124,3 +124,41 @@ fn ref_compares_an_object_by_its_id() {
         {"tunnel": "t-1"},                 {"tunnel": {"tunnelId": "t-1"}}     => NoOp;
     }
 }
+
+#[test]
+fn a_default_is_normalized_by_the_keywords_before_it() {
+    table! {
+        rules {"a": ["duration", "default(\"1h\")", "immutable"]}
+        {},           {"a": "1h"}  => NoOp;
+        {"a": "60m"}, {}           => NoOp;
+        {},           {"a": "2h"}  => Replace;
+
+        rules {"a": ["quantity", "default(\"1Gi\")", "increase-only"]}
+        {}, {"a": "2Gi"}   => Update;
+        {}, {"a": "512Mi"} => Replace;
+
+        rules {"a": ["json", "default(\"{}\")"]}
+        {}, {"a": "{ }"}       => NoOp;
+        {}, {"a": "{\"k\":1}"} => Update;
+
+        // After a decoder, the argument is the decoded text.
+        rules {"a": ["base64", "case-insensitive", "default(\"None\")"]}
+        {}, {"a": "bm9uZQ=="} => NoOp;
+    }
+}
+
+#[test]
+fn a_default_does_not_make_an_omitted_property_of_a_state_managed() {
+    table! {
+        rules {"a": ["json", "default(\"{}\")", "immutable"], "b": ["iam-policy", "default(\"{}\")"]} for State
+        {"a": "{\"engine\":2}"},                                               {}          => NoOp;
+        {"a": "{\"engine\":2}"},                                               {"a": "{}"} => Replace;
+        {"b": "{\"Statement\":[{\"Effect\":\"Allow\",\"Action\":\"read\"}]}"}, {}          => NoOp;
+
+        rules {"a": ["default(\"{}\")", "json", "immutable"]} for State
+        {"a": "{\"engine\":2}"}, {} => NoOp;
+
+        rules {"a": ["json", "default(\"{}\")", "immutable"]}
+        {"a": "{\"engine\":2}"}, {} => Replace;
+    }
+}
