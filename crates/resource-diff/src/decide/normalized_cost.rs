@@ -29,8 +29,12 @@ impl Amount {
     }
 }
 
-/// Setting a value is an increase, and unsetting it is a decrease.
+/// Setting a value is an increase, and unsetting it is a decrease. A prefix of the old version is neither.
 pub fn goes_allowed_way(cost: Cost, [old, new]: &[Amount; 2]) -> bool {
+    if matches!((old, new), (Amount::Ordered(old), Amount::Ordered(new)) if old.has_prefix(new)) {
+        return true;
+    }
+
     let (low, high) = if cost == Cost::DecreaseOnly { (new, old) } else { (old, new) };
     match (low, high) {
         (Amount::Ordered(low), Amount::Ordered(high)) => low.is_at_most(high),

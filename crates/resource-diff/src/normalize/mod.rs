@@ -6,6 +6,7 @@
 
 mod absence;
 mod documents;
+mod dotted_version;
 mod embedded;
 mod folding;
 #[cfg(test)]

@@ -1,7 +1,8 @@
 //! Orders normalized values, for the costs that allow a change in one direction.
 
+use super::dotted_version::DottedVersion;
 use super::{NormalValue, canonical, identity, quantity};
-use crate::rules::{EqualityWord, Term, Word};
+use crate::rules::{EqualityWord, Term, Word, has_equality};
 use json_diff::json::Decimal;
 use json_diff::pulumi_value::Scalar;
 
@@ -11,8 +12,9 @@ pub enum Magnitude {
     Number(Decimal),
     /// A bare number has no order beside a duration, because its unit is unknown.
     Seconds(Decimal),
-    /// The most significant part comes first, as in a version or a timestamp.
+    /// The most significant part comes first, as in a semantic version or a timestamp.
     Parts(Vec<Part>),
+    Version(DottedVersion),
     /// A month has no fixed length, so some periods have no order.
     Period {
         months: Decimal,
@@ -30,14 +32,27 @@ pub enum Part {
 impl Magnitude {
     /// `None` unless the value is a number after normalizing, or an ordered normalizer can read it.
     pub fn of(terms: &[Term], value: NormalValue) -> Option<Magnitude> {
+        let is_number = matches!(value, NormalValue::Scalar(Scalar::Number(_)));
         let NormalValue::Scalar(scalar) = canonical(terms, value).ok()? else { return None };
         let text = match &scalar {
             Scalar::Number(written) => written,
             other => other.as_text()?,
         };
 
-        let ordered = terms.iter().find_map(|term| read_as(term, text));
-        ordered.or_else(|| scalar.numeric().map(Magnitude::Number))
+        if let Some(magnitude) = terms.iter().find_map(|term| read_as(term, text)) {
+            return Some(magnitude);
+        }
+        if has_equality(terms, EqualityWord::VersionPrefix)
+            && let Some(version) = DottedVersion::parse(text, is_number)
+        {
+            return Some(Magnitude::Version(version));
+        }
+        scalar.numeric().map(Magnitude::Number)
+    }
+
+    /// Whether both are versions, and this one starts with the other.
+    pub fn has_prefix(&self, other: &Magnitude) -> bool {
+        matches!((self, other), (Self::Version(version), Self::Version(prefix)) if version.starts_with(prefix))
     }
 
     pub fn is_at_most(&self, other: &Magnitude) -> bool {
@@ -46,6 +61,7 @@ impl Magnitude {
                 low <= high
             }
             (Self::Parts(low), Self::Parts(high)) => low <= high,
+            (Self::Version(low), Self::Version(high)) => low.is_at_most(high),
             (
                 Self::Period { months, seconds },
                 Self::Period { months: more_months, seconds: more_seconds },

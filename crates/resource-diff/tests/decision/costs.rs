@@ -172,3 +172,48 @@ fn an_unset_value_in_an_added_or_removed_block_forces_nothing() {
         {}, {"zones": [""]} => Replace;
     }
 }
+
+#[test]
+fn version_prefix_orders_versions_by_their_numbers() {
+    table! {
+        rules {"a": ["version-prefix", "increase-only"]}
+        {"a": "14.9"},    {"a": "14.10"}    => Update;
+        {"a": "14.10"},   {"a": "14.9"}     => Replace;
+        {"a": "22.04"},   {"a": "22.10"}    => Update;
+        {"a": "8.0.35"},  {"a": "8.1"}      => Update;
+        {"a": "1.2.3"},   {"a": "1.2.3.4"}  => Update;
+        {"a": "8.0.35"},  {"a": 8.0}        => Update;
+        {"a": "8.1.5"},   {"a": "8.0"}      => Replace;
+        {"a": "8.0.r9"},  {"a": "8.0.r10"}  => Refused("not-a-number");
+
+        rules {"a": ["version-prefix", "increase-only"]} for State
+        {"a": "8.0.36"}, {"a": "8.0"} => NoOp;
+        {"a": "5.7"},    {"a": 8}     => Update;
+
+        rules {"a": ["version-prefix", "decrease-only"]}
+        {"a": "14"}, {"a": "14.0"} => Update;
+
+        rules {"a": ["version-prefix", "semver", "increase-only"]}
+        {"a": "1.10.0-rc.1"}, {"a": "1.10.0"} => Update;
+
+        // Without a keyword for versions, these are decimals.
+        rules {"a": "increase-only"}
+        {"a": "14.9"}, {"a": "14.10"} => Replace;
+    }
+}
+
+#[test]
+fn a_version_that_is_a_number_may_have_lost_a_zero() {
+    table! {
+        rules {"a": ["version-prefix", "increase-only"]}
+        {"a": "1.30"},   {"a": 1.3}    => Update;
+        {"a": "1.29"},   {"a": 1.3}    => Update;
+        {"a": "1.29.4"}, {"a": 1.3}    => Update;
+        {"a": 1.9},      {"a": "1.10"} => Update;
+        {"a": "1.31"},   {"a": 1.3}    => Replace;
+        {"a": "1.30"},   {"a": "1.3"}  => Replace;
+
+        rules {"a": ["version-prefix", "string", "increase-only"]}
+        {"a": "1.29"}, {"a": 1.3} => Update;
+    }
+}
