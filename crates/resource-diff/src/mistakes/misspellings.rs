@@ -3,13 +3,14 @@
 use super::candidates::CandidateRules;
 use super::spelling_index::{SpellingIndex, are_similar};
 use crate::decide::{DecidedSites, SiteContext, SiteDecision};
+use crate::normalize::is_empty;
 use crate::rules::{Rule, Rules};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, NodeId};
 use json_diff::kinds::ValueType;
 use json_diff::path::{Path, Step, unquoted_steps};
-use json_diff::pulumi_value::type_of;
-use std::collections::BTreeSet;
+use json_diff::pulumi_value::{is_unknown, opened, type_of};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Returns what a rule's pattern should be to match a path, if it has one kind of mistake in the step at a
@@ -21,6 +22,9 @@ pub struct Misspelling<'r> {
     pub rule: &'r Rc<Rule>,
     pub meant: Path,
 }
+
+/// For each path, whether one of its values is known and not empty.
+type ChangedPaths = BTreeMap<Path, bool>;
 
 /// Keeps the rules that can force replacement.
 pub fn forcing_rules(rules: &[Rc<Rule>]) -> Vec<Rc<Rule>> {
@@ -71,6 +75,7 @@ pub fn misspelled_rules<'r>(
             for &position in positions {
                 if let Some(rule) = suspects[position]
                     && let Some(meant) = correct(rule, path, depth)
+                    && !is_for_absent_elements(&rule.pattern, &meant, path, &paths)
                     && !names_cost(sites.differences.rules(), path, depth)
                 {
                     suspects[position] = None;
@@ -81,7 +86,7 @@ pub fn misspelled_rules<'r>(
 
         // Look for missing quotes in a path before its parents. A rule is reported only once, and the
         // longer path may show more keys that need quotes.
-        for path in paths.iter().rev() {
+        for path in paths.keys().rev() {
             // A key without its quotes takes at least two steps of a pattern.
             for (depth, step) in path.0.iter().enumerate().take(longest.saturating_sub(1)) {
                 for part in parts_of(step) {
@@ -92,13 +97,20 @@ pub fn misspelled_rules<'r>(
                 }
             }
         }
-        for path in &paths {
+        for path in paths.keys() {
             for (depth, step) in path.0.iter().enumerate() {
                 check(path, depth, candidates.at(depth, step), correct_spelling);
             }
         }
     }
     found
+}
+
+/// Whether a correction drops the final `[*]` of a pattern, although `path` may be a list without known
+/// elements. A correct `zones[*]` also matches nothing while that list is empty, null or unknown.
+fn is_for_absent_elements(pattern: &Path, meant: &Path, path: &Path, paths: &ChangedPaths) -> bool {
+    let drops_wildcard = pattern.0.last() == Some(&Step::AnyElement) && meant.0.last() != pattern.0.last();
+    drops_wildcard && meant.0.len() == path.0.len() && !paths[path]
 }
 
 /// Whether the cost rule of a path names its key at `depth`. That key is then a property of its own, however
@@ -115,38 +127,37 @@ fn cost_warning(Misspelling { rule, meant }: &Misspelling) -> Problem {
     Problem::new(Code::RuleMisspelled, message, *span).with_note(note)
 }
 
-/// The path of a difference, and those inside its values, sorted: a block that is added or removed is one
-/// difference.
-fn changed_paths(context: &SiteContext, max_depth: usize) -> Vec<Path> {
+/// The path of a difference, and those inside its values: a block that is added or removed is one difference.
+fn changed_paths(context: &SiteContext, max_depth: usize) -> ChangedPaths {
     let own = context.path();
-    let mut inner = BTreeSet::new();
+    let mut paths = ChangedPaths::new();
     for (document, node) in [(context.documents.old, context.old), (context.documents.new, context.new)] {
         if let Some(node) = node {
-            add_inner_paths(document, node, &own, max_depth, &mut inner);
+            add_paths(document, node, own.clone(), max_depth, &mut paths);
         }
     }
-
-    let mut paths = vec![own];
-    paths.extend(inner);
     paths
 }
 
-/// Adds the paths inside a value. All elements of a list get the index 0.
+/// Adds the path of a value, and those inside it. All elements of a list get the index 0.
+fn add_paths(document: &Document, node: NodeId, path: Path, max_depth: usize, paths: &mut ChangedPaths) {
+    if path.0.len() < max_depth {
+        add_inner_paths(document, node, &path, max_depth, paths);
+    }
+
+    let is_filled = |document: &Document, node| !is_empty(document, node) && !is_unknown(document, node);
+    *paths.entry(path).or_default() |= opened(document, node, is_filled) == Some(true);
+}
+
 fn add_inner_paths(
     document: &Document,
     node: NodeId,
     path: &Path,
     max_depth: usize,
-    paths: &mut BTreeSet<Path>,
+    paths: &mut ChangedPaths,
 ) {
-    if path.0.len() >= max_depth {
-        return;
-    }
-
     let mut add = |step: Step, value: NodeId| {
-        let below = Path([&path.0[..], &[step]].concat());
-        add_inner_paths(document, value, &below, max_depth, paths);
-        paths.insert(below);
+        add_paths(document, value, Path([&path.0[..], &[step]].concat()), max_depth, paths);
     };
     match type_of(document, node) {
         ValueType::Map => {

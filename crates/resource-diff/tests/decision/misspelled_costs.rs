@@ -123,3 +123,21 @@ fn a_rule_that_matches_in_either_document_is_not_misspelled() {
         {"disk": {"zone": 1}, "disks": {"zone": 1}}, {"disks": {"zone": 2}} => Replace;
     }
 }
+
+#[test]
+fn an_empty_or_unknown_list_shows_no_extra_wildcard() {
+    table! {
+        rules {"zones[*]": "immutable", "a.ports[*]": "immutable"}
+        {},              {"zones": []}        => Update;
+        {"zones": null}, {"zones": []}        => Update;
+        {},              {"a": {"ports": []}} => Update;
+        {"zones": null}, {"zones": "a"}       => Refused(MISSPELLED);
+        {"zones": "a"},  {"zones": UNKNOWN}   => Refused(MISSPELLED);
+
+        rules {"nic": "one-or-many", "nic[*].ips[*]": "immutable"}
+        {}, {"nic": {"ips": null}} => Update;
+
+        rules {"zoens": "immutable"}
+        {}, {"zones": []} => Refused(MISSPELLED);
+    }
+}

@@ -84,3 +84,22 @@ fn an_output_is_unknown_until_it_has_a_value() {
         {"a": {OUTPUT, "value": 1}}, {"a": {OUTPUT, "value": 2}} => Update;
     }
 }
+
+#[test]
+fn an_unknown_block_changes_only_what_the_old_one_holds() {
+    // Pulumi makes a whole input unknown to decide whether to delete a dependent, even during `up`.
+    table! {
+        rules {"disks[*].zone": "immutable", "zones[*]": "immutable", "encryption.key": "immutable"}
+        {"disks": []},              {"disks": UNKNOWN}               => NoOpOrUpdate;
+        {"zones": []},              {"zones": UNKNOWN}               => NoOpOrUpdate;
+        {"encryption": {"tag": 1}}, {"encryption": UNKNOWN}          => NoOpOrUpdate;
+        {},                         {"encryption": {"key": UNKNOWN}} => UpdateOrReplace;
+
+        rules {"net.subnet": "immutable", "auth.token": "write-only", "auth.realm": "immutable"} for State
+        {"name": "a"}, {"name": "a", "net": UNKNOWN} => NoOpOrUpdate;
+        {"auth": {}},  {"auth": UNKNOWN}             => NoOpOrUpdate;
+
+        rules {"*.name": "immutable"}
+        {}, {"description": UNKNOWN} => NoOpOrUpdate;
+    }
+}
