@@ -150,7 +150,7 @@ impl Differences {
 
     /// Compares a site's values under its keywords. One may be missing.
     fn apply_words(&mut self, site: DiffSite) {
-        if let Some(classification) = self.exclusion(site) {
+        if let Some(classification) = self.exclusion(site).or_else(|| self.exclusion_of_blank(site)) {
             return self.push(site, classification);
         }
 
@@ -182,6 +182,25 @@ impl Differences {
                 self.push(site, Classification::Unknown);
             }
         }
+    }
+
+    /// Applies a scope keyword to a key that is null or `""` on one side, as if that side omitted it.
+    fn exclusion_of_blank(&self, site: DiffSite) -> Option<Classification> {
+        let terms = self.rule_state(site.path).resolved.equalities_beside_scope()?;
+        if site.kind != ChangeKind::Update || !self.paths.ends_with_key(site.path) {
+            return None;
+        }
+
+        for (side, kind) in [(Side::New, ChangeKind::Delete), (Side::Old, ChangeKind::Add)] {
+            if self
+                .normal_value(site, side)
+                .is_some_and(|(value, _)| normalize::counts_as_omitted(terms, &value))
+                && let Some(classification) = self.exclusion(DiffSite { kind, ..site })
+            {
+                return Some(classification);
+            }
+        }
+        None
     }
 
     fn push_compared(&mut self, site: DiffSite) {

@@ -1,6 +1,7 @@
 //! Normalizers for null, empty and missing values.
 
 use crate::normalize::normal_value::NormalValue;
+use crate::rules::{EqualityWord, Term, has_equality};
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::pulumi_value::{self, Scalar};
 
@@ -16,6 +17,15 @@ pub fn is_empty_value(value: &NormalValue) -> bool {
         NormalValue::Container(document, node) => document.len(*node) == 0,
         other => is_none(other),
     }
+}
+
+/// Whether a scope keyword takes a value for an omitted one. An empty list or map is set, and so is a default
+/// that is written out.
+pub fn counts_as_omitted(terms: &[Term], value: &NormalValue) -> bool {
+    if has_equality(terms, EqualityWord::EmptyIsMissing) {
+        return matches!(value, NormalValue::Scalar(_)) && is_empty_value(value);
+    }
+    has_equality(terms, EqualityWord::NullIsMissing) && is_none(value)
 }
 
 /// Whether a node is null or empty.

@@ -115,6 +115,14 @@ impl ResolvedRules {
         self.flags.as_ref().is_some_and(|rule| rule.has(Word::Flag(flag)))
     }
 
+    /// The normalizers, if one rule of the user has both them and the scope. In two rules, or in a fallback
+    /// rule, they were written for different reasons, and a blank may be the only way to clear a value.
+    pub(crate) fn equalities_beside_scope(&self) -> Option<&[Term]> {
+        let (rule, _) = self.scope.as_ref()?;
+        let is_one_rule = Rc::ptr_eq(rule, self.equality.as_ref()?) && rule.source.is_none();
+        is_one_rule.then_some(&rule.equalities)
+    }
+
     /// The normalizers, in application order.
     pub fn equalities(&self) -> &[Term] {
         self.equality.as_ref().map_or(&[], |rule| &rule.equalities)

@@ -205,3 +205,46 @@ fn secret_has_no_effect() {
         {"a": "x"}, {"a": "y"} => Update;
     }
 }
+
+#[test]
+fn a_scope_applies_to_a_value_that_the_rules_count_as_omitted() {
+    table! {
+        rules {"a": ["computed", "null-is-missing", "immutable"]}
+        {"a": "x"},  {"a": null}           => NoOp;
+        {"a": "x"},  {"a": {SECRET: null}} => NoOp;
+        {"a": "x"},  {"a": ""}             => Replace;
+        {"a": null}, {"a": "x"}            => Replace;
+
+        rules {"a": ["backend-default(\"x\")", "empty-is-missing"]}
+        {"a": "x"}, {"a": ""} => NoOp;
+        {"a": "y"}, {"a": ""} => Update;
+
+        rules {"a": ["write-only", "null-is-missing"]}
+        {"a": null}, {"a": "x"}  => NoOp;
+        {"a": "x"},  {"a": null} => Update;
+
+        // An empty list, a null element and a written default are set.
+        rules {"a": ["computed", "empty-is-missing", "set"]}
+        {"a": [1]}, {"a": []} => Update;
+
+        rules {"a[*]": ["computed", "null-is-missing"]}
+        {"a": [1]}, {"a": [null]} => Update;
+
+        rules {"a": ["computed", "default(30)"]}
+        {"a": 60}, {"a": 30} => Update;
+    }
+}
+
+#[test]
+fn a_blank_is_set_if_the_scope_and_the_normalizer_are_in_different_rules() {
+    table! {
+        rules {"*": "allow-extra", "settings.banner": "empty-is-missing"} for State
+        {"settings": {"banner": "Closed", "etag": "1"}}, {"settings": {"banner": ""}} => Update;
+
+        rules {"token": "computed", "token.*": "null-is-missing"} for State
+        {"token": {"expires": "2030-01-01", "id": 1}}, {"token": {"expires": null}} => Update;
+
+        rules {"*": "empty-is-missing", "password": "write-only"}
+        {"password": ""}, {"password": "p"} => Update;
+    }
+}
