@@ -2,8 +2,9 @@
 
 use super::canonical::{element_state, key_of};
 use super::differences::{Difference, Differences};
+use super::key_rules::KeyRules;
 use super::option_paths::SecretTests;
-use super::pairing::{Pairing, Unpaired};
+use super::pairing::{MAX_ELEMENTS_BY_KEY_RULES, Pairing, Unpaired};
 use crate::rules::{RuleState, Rules, Scope};
 use json_diff::diagnostic::Code;
 use json_diff::diff::{DiffSite, DocumentPair, NodePair, PathId, PathPart};
@@ -41,10 +42,17 @@ impl Differences {
     ) -> Option<bool> {
         let lists = KeyedLists::new(self, base, names);
         let (old_keys, new_keys) = (lists.keys(&lists.pair.old, olds), lists.keys(&lists.pair.new, news));
-        let Some(pairing) = Pairing::by_key(&old_keys, &new_keys) else {
+        let Some(mut pairing) = Pairing::by_key(&old_keys, &new_keys) else {
             self.problems.push((Code::KeyNotUnique, base));
             return None;
         };
+
+        let key_rules = KeyRules::new(self, base, names);
+        if let Some(key_rules) = &key_rules {
+            pairing.by_relation(MAX_ELEMENTS_BY_KEY_RULES, &mut |old, new| {
+                key_rules.match_keys(self, olds[old as usize], news[new as usize])
+            });
+        }
 
         for (old, new) in pairing.new_of_old.iter().enumerate() {
             let Some(new) = *new else { continue };
@@ -58,16 +66,18 @@ impl Differences {
         for unpaired in pairing.unpaired() {
             let (index, values) = unpaired.element(olds, news);
             match unpaired {
-                Unpaired::Both(old, new)
-                    if old_keys[old as usize].is_some() && new_keys[new as usize].is_some() =>
-                {
-                    self.compare_exchanged(&lists, (old, olds[old as usize]), (new, news[new as usize]));
-                }
-                Unpaired::Both(..) => {
-                    // One of the two has an unknown key, so they may be the same element.
-                    // Compare them as one.
-                    let path = lists.add_path(self, index, values);
-                    self.compare_below(path);
+                Unpaired::Both(old, new) => {
+                    let (old_node, new_node) = (olds[old as usize], news[new as usize]);
+                    let has_unknown_key =
+                        old_keys[old as usize].is_none() || new_keys[new as usize].is_none();
+                    let may_be_one_element = has_unknown_key
+                        || key_rules.as_ref().is_some_and(|rules| rules.match_keys(self, old_node, new_node));
+                    if may_be_one_element {
+                        let path = lists.add_path(self, index, values);
+                        self.compare_below(path);
+                    } else {
+                        self.compare_exchanged(&lists, (old, old_node), (new, new_node));
+                    }
                 }
                 Unpaired::Old(_) => {
                     let path = lists.add_path(self, index, values);

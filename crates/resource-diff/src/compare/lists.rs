@@ -2,7 +2,7 @@
 
 use super::canonical::{canonical_text, element_state, key_names};
 use super::differences::Differences;
-use super::pairing::Pairing;
+use super::pairing::{MAX_SET_ELEMENTS, Pairing};
 use crate::normalize;
 use crate::rules::{EqualityWord, RuleState, Scope, Term, Word, has_equality};
 use json_diff::diagnostic::Code;
@@ -78,7 +78,7 @@ impl Differences {
                     self.dry_run(|inside| inside.compare_element(base, PathPart::Index(new), values));
                 !classification.has_effect()
             };
-            if !pairing.by_relation(&mut is_related) {
+            if !pairing.by_relation(MAX_SET_ELEMENTS, &mut is_related) {
                 self.problems.push((Code::TooManyToMatch, base));
             }
         }
@@ -179,7 +179,7 @@ fn folded_partners(
 }
 
 /// The effective members: the last duplicate key wins, and the Pulumi dialect drops nulls.
-fn counting_members(document: &Document, map: NodeId, dialect: Dialect) -> Vec<Member> {
+pub(super) fn counting_members(document: &Document, map: NodeId, dialect: Dialect) -> Vec<Member> {
     let members: Vec<Member> = document.members(map).collect();
     let mut counts = vec![false; members.len()];
     json::equal_groups(&document.keys(map), &[], &mut |group, _| {

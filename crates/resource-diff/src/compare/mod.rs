@@ -17,6 +17,7 @@ mod apply_rules;
 mod canonical;
 mod differences;
 mod equality;
+mod key_rules;
 mod keyed_lists;
 mod lists;
 mod option_paths;

@@ -36,8 +36,11 @@ impl Unpaired {
     }
 }
 
-/// The most unmatched elements to compare pairwise, to bound the time.
-const TRIED: usize = 1000;
+/// The most unmatched elements of a set that are compared pairwise. The time grows with its square.
+pub(super) const MAX_SET_ELEMENTS: usize = 1000;
+
+/// The same limit if only the rules for a key can make two elements match. Above it, position decides.
+pub(super) const MAX_ELEMENTS_BY_KEY_RULES: usize = 200;
 
 impl Pairing {
     /// Matches equal canonical forms, preferring the same index. `None` matches nothing.
@@ -73,14 +76,14 @@ impl Pairing {
         is_unique.then_some(pairing)
     }
 
-    /// Finds a maximum matching of the remaining elements, keeping existing pairs. Returns false if there
-    /// are too many.
-    pub(crate) fn by_relation(&mut self, is_related: &mut dyn FnMut(u32, u32) -> bool) -> bool {
+    /// Finds a maximum matching of the remaining elements, keeping existing pairs. Returns false if a side
+    /// has more than `limit` of them.
+    pub(crate) fn by_relation(&mut self, limit: usize, is_related: &mut dyn FnMut(u32, u32) -> bool) -> bool {
         let free = |partners: &[Option<u32>]| -> Vec<u32> {
             (0..).zip(partners).filter(|(_, partner)| partner.is_none()).map(|(index, _)| index).collect()
         };
         let (olds, news) = (free(&self.new_of_old), free(&self.old_of_new));
-        if olds.len().max(news.len()) > TRIED {
+        if olds.len().max(news.len()) > limit {
             return false;
         }
         if let ([_], [_]) = (olds.as_slice(), news.as_slice()) {
@@ -229,12 +232,12 @@ mod tests {
         // A letter is related to itself and the next one, so greedy matching would leave one out.
         let (old, new) = (b"ab", b"ba");
         let mut matched = Pairing::by_text(&vec![None; 2], &vec![None; 2]);
-        assert!(matched.by_relation(&mut |a, b| {
+        assert!(matched.by_relation(2, &mut |a, b| {
             let (a, b) = (old[a as usize], new[b as usize]);
             b == a || b == a + 1
         }));
         assert_eq!(matched.new_of_old, [Some(1), Some(0)]);
-        let many = vec![None; TRIED + 1];
-        assert!(!Pairing::by_text(&many, &many).by_relation(&mut |_, _| true));
+        let many = vec![None; 3];
+        assert!(!Pairing::by_text(&many, &many).by_relation(2, &mut |_, _| true));
     }
 }

@@ -1,5 +1,8 @@
 //! The keyword `keyed`.
 
+use crate::table::{Outcome, outcome};
+use serde_json::json;
+
 #[test]
 fn elements_are_matched_by_key() {
     table! {
@@ -117,4 +120,57 @@ fn an_element_without_a_known_key_is_compared_with_the_one_in_its_place() {
         {"a": [{"k": 1}, {"k": 2}]},         {"a": [{"k": 2}, {SECRET: {"k": 1}}]}   => NoOp;
         {"a": [{"k": 1}, {"v": 1}, "x"]},    {"a": [{"v": 1}, {"k": 1}, "x"]}        => NoOp;
     }
+}
+
+#[test]
+fn keys_are_matched_under_rules_that_need_both_sides() {
+    table! {
+        rules {"a": "keyed(k, via)", "a[*].k": "immutable", "a[*].via": "default(\"tcp\")", "a[*].v": "increase-only"}
+        {"a": [{"k": 1, "via": "tcp"}, {"k": 2, "via": "tcp"}]}, {"a": [{"k": 2}, {"k": 1}]}                 => NoOp;
+        {"a": [{"k": 1, "via": "tcp"}, {"k": 2, "via": "tcp"}]}, {"a": [{"k": 2, "v": 1}, {"k": 1, "v": 1}]} => Update;
+        {"a": [{"k": 1, "via": "tcp"}, {"k": 2, "via": "udp"}]}, {"a": [{"k": 2}, {"k": 1}]}                 => Update;
+        {"a": [{"k": 1, "v": 1}, {"k": 2, "v": 2}]},
+        {"a": [{"k": 2, "via": "tcp", "v": 1}, {"k": 1, "via": "tcp", "v": 2}]} => Replace;
+
+        rules {"a": "keyed(k)", "a[*].k": "path-suffix", "a[k=\"x\"]": "ignore"}
+        {"a": [{"k": "p/y"}, {"k": "p/z"}]}, {"a": [{"k": "z"}, {"k": "y"}]} => NoOp;
+        {"a": [{"k": "x"}, {"k": "p/z"}]},   {"a": [{"k": "z"}, {"k": "y"}]} => Update;
+    }
+}
+
+#[test]
+fn an_omitted_key_field_does_not_take_another_partner() {
+    table! {
+        rules {"a": "keyed(port, via)", "a[*].via": "computed", "a[*].name": "immutable"} for State
+        {"a": [{"port": 53, "via": "udp", "name": "u"}, {"port": 53, "via": "tcp", "name": "t"}]},
+        {"a": [{"port": 53, "via": "udp", "name": "u"}, {"port": 53, "name": "t"}]} => NoOp;
+
+        // The element is edited, although its key is written in another way.
+        rules {"a": "keyed(k, via)", "a[*]": "backend-default", "a[*].v": "increase-only"}
+        {"a": [{"k": 1, "via": "tcp", "v": 9}]}, {"a": [{"k": 1, "v": 1}]} => Replace;
+    }
+}
+
+#[test]
+fn a_renamed_element_costs_as_an_edit_even_if_removals_are_ignored() {
+    table! {
+        rules {"members": "keyed(name)", "members[*]": "backend-default", "members[*].role": "immutable"} for State
+        {"members": [{"name": "a", "role": "r"}]}, {"members": [{"name": "b", "role": "r"}]} => Update;
+
+        rules {"ports": "keyed(port)", "ports[*]": "backend-default", "ports[*].via": "immutable"} for State
+        {"ports": [{"port": 80, "via": "tcp"}]}, {"ports": [{"port": 8080, "via": "tcp"}]} => Update;
+    }
+}
+
+#[test]
+fn position_decides_above_200_elements_that_match_only_under_rules() {
+    let rules = r#"{"a": ["keyed(k, via)", "immutable"], "a[*].via": "default(1)"}"#;
+    let reversed = |count: usize| {
+        let olds: Vec<_> = (0..count).map(|k| json!({"k": k, "via": 1})).collect();
+        let news: Vec<_> = (0..count).rev().map(|k| json!({"k": k})).collect();
+        outcome(rules, &json!({"a": olds}).to_string(), &json!({"a": news}).to_string())
+    };
+
+    assert_eq!(reversed(200), Outcome::NoOp);
+    assert_eq!(reversed(201), Outcome::Replace);
 }
