@@ -2,7 +2,7 @@
 
 use super::canonical::{canonical_text, element_state, key_names};
 use super::differences::Differences;
-use super::pairing::{MAX_SET_ELEMENTS, Pairing};
+use super::pairing::{MAX_ELEMENTS_BY_KEY_RULES, MAX_SET_ELEMENTS, Pairing};
 use crate::normalize;
 use crate::rules::{EqualityWord, RuleState, Scope, Term, Word, has_equality};
 use json_diff::diagnostic::Code;
@@ -66,22 +66,7 @@ impl Differences {
         let new_texts: Vec<_> = news.iter().map(|element| text(&pair.new, element)).collect();
         let mut pairing = Pairing::by_text(&old_texts, &new_texts);
 
-        // Canonical text cannot express rules that need both sides, such as `ignore` or `default`. If any
-        // applies, match the remaining elements by comparing them in pairs.
-        let inherited = state.resolved.scope.as_ref();
-        let has_scope =
-            inherited.is_some_and(|(rule, _)| rule.words.iter().any(|term| is_exclusion(term.word)));
-        if has_scope || rules.have_below(state.level(), needs_both_sides) {
-            let mut is_related = |old: u32, new: u32| {
-                let values = NodePair::both(olds[old as usize], news[new as usize]);
-                let classification =
-                    self.dry_run(|inside| inside.compare_element(base, PathPart::Index(new), values));
-                !classification.has_effect()
-            };
-            if !pairing.by_relation(MAX_SET_ELEMENTS, &mut is_related) {
-                self.problems.push((Code::TooManyToMatch, base));
-            }
-        }
+        self.pair_by_comparing(base, olds, news, &mut pairing);
 
         for unpaired in pairing.unpaired() {
             let (index, values) = unpaired.element(olds, news);
@@ -100,6 +85,27 @@ impl Differences {
             new.is_some_and(|new| old != new as usize || is_respelled(olds[old], news[new as usize]))
         };
         pairing.new_of_old.iter().enumerate().any(is_moved_or_respelled)
+    }
+
+    /// Matches the remaining elements of a set by comparing them in pairs, if a rule needs both sides.
+    fn pair_by_comparing(&mut self, base: PathId, olds: &[NodeId], news: &[NodeId], pairing: &mut Pairing) {
+        let (rules, state) = (self.rules(), self.rule_state(base));
+        let inherited = state.resolved.scope.as_ref();
+        let has_scope =
+            inherited.is_some_and(|(rule, _)| rule.words.iter().any(|term| is_exclusion(term.word)));
+        let has_relation = has_scope || rules.have_below(state.level(), needs_both_sides);
+        let folds_keys = !has_relation && rules.have_below(state.level(), is_keys_case_insensitive);
+
+        let mut is_related = |old: u32, new: u32| {
+            let values = NodePair::both(olds[old as usize], news[new as usize]);
+            !self.dry_run(|inside| inside.compare_element(base, PathPart::Index(new), values)).has_effect()
+        };
+        if folds_keys {
+            // A rule for a key of such a map applies if either side has its spelling.
+            pairing.by_relation(MAX_ELEMENTS_BY_KEY_RULES, &mut is_related);
+        } else if has_relation && !pairing.by_relation(MAX_SET_ELEMENTS, &mut is_related) {
+            self.problems.push((Code::TooManyToMatch, base));
+        }
     }
 
     /// Compares two objects with case-insensitive keys, and returns whether any key changed case.
@@ -203,6 +209,10 @@ fn needs_both_sides(word: Word) -> bool {
         Word::Equality(equality) => equality == EqualityWord::Default || !equality.is_canonical(),
         word => is_exclusion(word),
     }
+}
+
+fn is_keys_case_insensitive(word: Word) -> bool {
+    word == Word::Equality(EqualityWord::KeysCaseInsensitive)
 }
 
 /// Whether a keyword excludes values from comparison.

@@ -138,3 +138,12 @@ fn deeply_nested_elements_are_still_compared() {
     assert_eq!(outcome("1", "2"), Outcome::Update);
     assert_eq!(outcome("UNKNOWN", "UNKNOWN"), Outcome::NoOpOrUpdate);
 }
+
+#[test]
+fn elements_match_if_a_rule_names_one_spelling_of_a_key() {
+    table! {
+        rules {"a": ["set", "immutable"], "a[*]": "keys-case-insensitive", "a[*].Port": "integer"}
+        {"a": [{"Port": 1}, {"Port": 2}]}, {"a": [{"port": "2"}, {"port": "1"}]} => NoOp;
+        {"a": [{"Port": 1}, {"Port": 2}]}, {"a": [{"port": "3"}, {"port": "1"}]} => Replace;
+    }
+}
