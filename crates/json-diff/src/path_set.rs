@@ -486,7 +486,8 @@ fn for_each_child(
         _ => {}
     }
     if is_one && document.kind(value) != NodeKind::List {
-        visit(ReachedStep::Element(Some(0), &|_, _| false), value);
+        let has = |key: &str, wanted: &Literal| has_member(document, value, key, wanted);
+        visit(ReachedStep::Element(Some(0), &has), value);
     }
 }
 

@@ -209,7 +209,15 @@ impl Differences {
 
     /// Compares a site's two normalized values.
     fn compare_values(&mut self, site: DiffSite, old: NormalValue, new: NormalValue, terms: &[Term]) {
-        if let Some(classification) = self.compare_whole(site, &old, &new) {
+        let whole = self.compare_whole(site, &old, &new);
+        let may_differ = whole.is_none_or(Classification::has_effect);
+        if may_differ
+            && has_equality(terms, EqualityWord::OneOrMany)
+            && self.compare_single_values(site, [&old, &new], terms)
+        {
+            return;
+        }
+        if let Some(classification) = whole {
             return self.push(site, classification);
         }
 
@@ -217,23 +225,33 @@ impl Differences {
             (NormalValue::Container(old, old_node), NormalValue::Container(new, new_node))
                 if old.kind(old_node) == new.kind(new_node) =>
             {
-                self.compare_containers(site, terms, (old, old_node), (new, new_node));
+                let base = self.open_site(site, terms, (old, old_node), (new, new_node));
+                self.compare_inside(site, base, terms);
             }
-            (old, new) => {
-                let elements =
-                    (self.elements(site, old, terms, Side::Old), self.elements(site, new, terms, Side::New));
-                let (Some((old, olds)), Some((new, news))) = elements else {
-                    return self.push_compared(site);
-                };
-
-                let pair = self.inner_pair(site, old, new, None);
-                // At least one side is not written as a list, so the path of the lists gets no values.
-                let base = self.add_inner_path(site, true, pair, NodePair::default());
-                let before = self.all.len();
-                self.compare_lists(base, terms, &olds, &news);
-                self.close_container(site, before, false);
-            }
+            (old, new) => self.compare_as_lists(site, old, new, terms),
         }
+    }
+
+    /// Compares two values, of which at least one is not written as a list, by their elements.
+    pub(super) fn compare_as_lists(
+        &mut self,
+        site: DiffSite,
+        old: NormalValue,
+        new: NormalValue,
+        terms: &[Term],
+    ) {
+        let elements =
+            (self.elements(site, old, terms, Side::Old), self.elements(site, new, terms, Side::New));
+        let (Some((old, olds)), Some((new, news))) = elements else {
+            return self.push_compared(site);
+        };
+
+        let pair = self.inner_pair(site, old, new, None);
+        // No document has both lists, so their path gets no values.
+        let base = self.add_inner_path(site, true, pair, NodePair::default());
+        let before = self.all.len();
+        self.compare_lists(base, terms, &olds, &news);
+        self.close_container(site, before, false);
     }
 
     /// Classifies two values as a whole; `None` if their elements or members must be compared.
@@ -282,26 +300,38 @@ impl Differences {
         }
     }
 
-    /// Compares two lists or objects.
-    fn compare_containers(
+    /// Adds the path of a site's two normalized values.
+    pub(super) fn open_site(
         &mut self,
         site: DiffSite,
         terms: &[Term],
-        (old, a): (Rc<Document>, NodeId),
-        (new, b): (Rc<Document>, NodeId),
-    ) {
-        let pair = self.inner_pair(site, Rc::clone(&old), Rc::clone(&new), notation(terms));
+        (old, old_node): (Rc<Document>, NodeId),
+        (new, new_node): (Rc<Document>, NodeId),
+    ) -> PathId {
+        let pair = self.inner_pair(site, old, new, notation(terms));
         let is_opaque = pair != self.paths.pair_of(site.path);
-        let base = self.add_inner_path(site, is_opaque, pair, NodePair::both(a, b));
+        self.add_inner_path(site, is_opaque, pair, NodePair::both(old_node, new_node))
+    }
+
+    /// Compares the values at `base`, the path that [`Self::open_site`] has added for a site with these `terms`.
+    pub(super) fn compare_inside(&mut self, site: DiffSite, base: PathId, terms: &[Term]) {
+        let NodePair { old: Some(old), new: Some(new) } = self.paths.values(base) else { return };
+        let pair = self.pair_at(base);
         let before = self.all.len();
-        let is_moved = if old.kind(a) == NodeKind::List {
-            let elements = |document: &Document, list| document.elements(list).collect::<Vec<_>>();
-            self.compare_lists(base, terms, &elements(&old, a), &elements(&new, b))
-        } else if has_equality(terms, EqualityWord::KeysCaseInsensitive) {
-            self.compare_folded_maps(base, a, b)
-        } else {
-            self.compare_below(base);
-            false
+
+        let is_moved = match [pair.old.kind(old), pair.new.kind(new)] {
+            [NodeKind::List, NodeKind::List] => {
+                let (olds, news): (Vec<_>, Vec<_>) =
+                    (pair.old.elements(old).collect(), pair.new.elements(new).collect());
+                self.compare_lists(base, terms, &olds, &news)
+            }
+            [NodeKind::Map, NodeKind::Map] if has_equality(terms, EqualityWord::KeysCaseInsensitive) => {
+                self.compare_folded_maps(base, old, new)
+            }
+            _ => {
+                self.compare_below(base);
+                false
+            }
         };
         self.close_container(site, before, is_moved);
     }

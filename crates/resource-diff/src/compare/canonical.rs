@@ -67,8 +67,12 @@ impl CanonicalWriter<'_> {
         match value {
             NormalValue::Missing => {}
             NormalValue::Scalar(value) if wraps_in_list => {
+                let element = element_state(self.rules, state, Some(0), document, node);
                 out.push(b'[');
-                scalar(&value, out);
+                match normalize::canonical(element.resolved.equalities(), NormalValue::Scalar(value)).ok()? {
+                    NormalValue::Scalar(value) => scalar(&value, out),
+                    _ => self.deeper()?.value(document, node, &element, out)?,
+                }
                 out.push(b']');
             }
             NormalValue::Scalar(value) => scalar(&value, out),

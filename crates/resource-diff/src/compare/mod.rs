@@ -26,6 +26,7 @@ mod path_rules;
 mod pattern_walk;
 mod recompare;
 mod scope;
+mod single_values;
 
 pub use canonical::{canonical_text, element_state, key_names, key_of};
 pub use differences::{Difference, Differences};

@@ -55,6 +55,7 @@ fn looked_into(document: &Rc<Document>, node: NodeId, terms: &[Term]) -> Option<
         let text = Scalar::at(document, node)?;
         match normalize::as_written(terms, NormalValue::Scalar(text)) {
             Ok(NormalValue::Container(inner, node)) => (inner, node),
+            _ if is_one && !pulumi_value::is_unknown(document, node) => (Rc::clone(document), node),
             _ => return None,
         }
     } else {

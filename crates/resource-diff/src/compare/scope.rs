@@ -64,7 +64,14 @@ pub fn exclusion(
 
 /// Whether a site is an element, or part of one, of a list at or below a rule's path.
 fn is_in_list(pairs: &DocumentPairs, paths: &PathTree, site: DiffSite, rule: &Rule) -> bool {
-    paths.path(pairs, site.path).0.iter().skip(rule.pattern.0.len()).any(|step| !matches!(step, Step::Key(_)))
+    let is_key = |step: &Step| matches!(step, Step::Key(_));
+    let mut steps = paths.path(pairs, site.path).0.into_iter().peekable();
+    for wanted in &rule.pattern.0 {
+        // Under `one-or-many`, the path of a single value lacks the index that the pattern has.
+        let wants_element = matches!(wanted, Step::AnyElement | Step::Index(_) | Step::Match(_));
+        steps.next_if(|step| !(wants_element && is_key(step)));
+    }
+    steps.any(|step| !is_key(&step))
 }
 
 /// Whether the new side omits a key or sets it to null, and omitting it keeps the old value.

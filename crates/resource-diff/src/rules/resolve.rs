@@ -335,6 +335,31 @@ impl Rules {
         self.state(self.patterns.next(&state.level, step), &state.resolved)
     }
 
+    /// The rules for a single value as the only element of a list; `None` if no pattern has that element.
+    ///
+    /// An object keeps the patterns that reach its keys without an index, and `*` names those keys rather than
+    /// the object.
+    pub(crate) fn as_element(
+        &self,
+        state: &RuleState,
+        step: &ReachedStep,
+        is_map: bool,
+    ) -> Option<RuleState> {
+        let of_keys = if is_map { self.patterns.next_step(&state.level, &Step::Any) } else { Level::new() };
+        let mut level = self.patterns.next(&state.level, step);
+        // If the value is an element already, its level has the nodes that led to it.
+        level.retain(|node| !state.level.contains(node) && !of_keys.contains(node));
+        if level.is_empty() {
+            return None;
+        }
+
+        let mut element = self.state(level, &state.resolved);
+        if is_map {
+            element.level.extend_from_slice(&state.level);
+        }
+        Some(element)
+    }
+
     /// Resolves the rules that apply at every path that a pattern matches.
     pub fn at(&self, pattern: &Path) -> RuleState {
         let below =
@@ -408,11 +433,26 @@ impl Rules {
 
     fn resolved_at(&self, level: &[u32]) -> ResolvedRules {
         let mut resolved = ResolvedRules::default();
+        if level.len() > 1 {
+            self.add_direct_rules(level, &mut resolved);
+        }
         for rule in self.patterns.ending_at(level) {
             resolved.add(&self.all[rule]);
         }
         resolved.is_secret |= self.patterns.ending_unquoted_at(level).next().is_some();
         resolved
+    }
+
+    /// Inside a single object, patterns with and without the index end at one path, and the longer come first.
+    /// Adds the shorter ones that name every key, so that `a.kind` precedes `a[*].kind`, but `a.*` does not.
+    fn add_direct_rules(&self, level: &[u32], resolved: &mut ResolvedRules) {
+        let mut rules = self.patterns.ending_at(level).map(|rule| &self.all[rule]);
+        let Some(longest) = rules.next() else { return };
+        for rule in rules.filter(|rule| rule.pattern.0.len() < longest.pattern.0.len()) {
+            if !rule.pattern.0.iter().any(|step| matches!(step, Step::Any | Step::KeyLike(_))) {
+                resolved.add(rule);
+            }
+        }
     }
 
     /// Adds a rule, and reports if one from index `first` on has the same pattern and disagrees.

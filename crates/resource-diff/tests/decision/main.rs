@@ -21,6 +21,7 @@ mod samples;
 mod scopes;
 mod secrets;
 mod sets;
+mod single_values;
 mod stored_pairs;
 mod type_mismatches;
 mod unknowns;
