@@ -282,8 +282,14 @@ impl Differences {
             if !self.rules().patterns().lead_inside(level) {
                 continue;
             }
-            if let Some(old) = self.paths.values(path).old
-                && !self.are_containers(path)
+
+            // Only inside two plain containers does each difference have a path of its own.
+            let (values, documents) = (self.paths.values(path), self.documents_at(path));
+            let is_special = |side| {
+                values.side(side).is_some_and(|node| pulumi_value::is_special(documents.side(side), node))
+            };
+            if let Some(old) = values.old
+                && (!self.are_containers(path) || is_special(Side::Old) || is_special(Side::New))
             {
                 let document = &self.pair_at(path).old;
                 reach(self.rules(), document, old, level.into(), &mut |_, _, level| visit(level));

@@ -34,4 +34,5 @@ pub use equality::{compare, is_one_double};
 pub use option_paths::{OptionPaths, SecretTests};
 pub use pairing::Pairing;
 pub use pattern_walk::{reach, reach_into_strings};
-pub(crate) use scope::is_unset;
+pub(crate) use scope::{is_excused_member, is_ignored_key, is_unset};
+pub(crate) use single_values::single_state;

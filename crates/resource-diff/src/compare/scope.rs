@@ -1,6 +1,6 @@
 //! Determines whether scope rules exclude a difference.
 
-use crate::rules::{Rule, RuleState, Rules, Scope, Term, Word};
+use crate::rules::{ResolvedRules, Rule, RuleState, Rules, Scope, Term, Word};
 use json_diff::diff::{DiffSite, DocumentPairs, NodePair, PathTree, Side};
 use json_diff::json::{Document, Member, NodeId, NodeKind};
 use json_diff::kinds::ChangeKind;
@@ -45,7 +45,9 @@ pub fn exclusion(
             Scope::WriteOnly if site.kind == ChangeKind::Add && applies() => {
                 exclusion = Some(Exclusion::Shown);
             }
-            Scope::BackendDefault if is_only_old && applies() && is_one_of(pairs, paths, site, term) => {
+            Scope::BackendDefault
+                if is_only_old && applies() && is_one_of(term, old_scalar(pairs, paths, site).as_ref()) =>
+            {
                 exclusion = Some(Exclusion::Shown);
             }
             Scope::Ignore | Scope::IgnoreLocal => exclusion = Some(Exclusion::Shown),
@@ -111,11 +113,43 @@ pub fn is_unset(rules: &Rules, state: &RuleState, document: &Document, node: Nod
     }
 }
 
-/// Whether the old value is one of the arguments. Always true without any.
-fn is_one_of(pairs: &DocumentPairs, paths: &PathTree, site: DiffSite, term: &Term) -> bool {
-    let documents = pairs.documents(paths.pair_of(site.path));
-    let old = paths.values(site.path).old.and_then(|old| Scalar::at(documents.old, old));
-    let is = |argument: &Literal| old.as_ref().is_some_and(|old| *old == Scalar::of(argument));
+/// Whether a member's own scope makes it no change that its block is added or removed. An inherited scope
+/// excuses no member, since it did not excuse the block.
+pub fn is_excused_member(
+    resolved: &ResolvedRules,
+    kind: ChangeKind,
+    document: &Document,
+    node: NodeId,
+) -> bool {
+    let Some((rule, true)) = &resolved.scope else { return false };
+    rule.words.iter().any(|term| match (term.word, kind) {
+        (Word::Scope(Scope::Ignore | Scope::IgnoreLocal), ChangeKind::Add | ChangeKind::Delete)
+        | (Word::Scope(Scope::WriteOnly), ChangeKind::Add)
+        | (Word::Scope(Scope::Computed), ChangeKind::Delete) => true,
+        (Word::Scope(Scope::BackendDefault), ChangeKind::Delete) => {
+            is_one_of(term, Scalar::at(document, node).as_ref())
+        }
+        _ => false,
+    })
+}
+
+/// Whether `ignore-keys` says that a member of a removed block is the service's. Like `allow-extra`, a bare `*`
+/// does not, because it also takes the user's keys.
+pub fn is_ignored_key(resolved: &ResolvedRules, key: &str) -> bool {
+    let is_inherited = matches!(resolved.scope, Some((_, false)));
+    is_inherited
+        && resolved
+            .scope(Scope::IgnoreKeys)
+            .is_some_and(|term| matches_any(term, key) && !matches_any(term, ""))
+}
+
+fn old_scalar<'p>(pairs: &'p DocumentPairs, paths: &PathTree, site: DiffSite) -> Option<Scalar<'p>> {
+    Scalar::at(pairs.documents(paths.pair_of(site.path)).old, paths.values(site.path).old?)
+}
+
+/// Whether a value is one of the arguments. Always true without any.
+fn is_one_of(term: &Term, value: Option<&Scalar>) -> bool {
+    let is = |argument: &Literal| value.is_some_and(|value| *value == Scalar::of(argument));
     term.arguments.is_empty() || term.arguments.iter().any(is)
 }
 

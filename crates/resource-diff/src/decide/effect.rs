@@ -1,18 +1,17 @@
 //! Assigns an action to each difference and combines them into the resource's outcome.
 //!
-//! A container that is compared as one value takes the strongest cost of anything inside it. Adding a block
-//! with an `increase-only` number counts as an increase, and so as an update.
+//! A value that changes as a whole also has the cost of its members, which `members` finds.
 
-use super::normalized_cost::{Amount, equals_missing, goes_allowed_way};
-use crate::compare::{Differences, is_unset, reach};
+use super::members::MemberCosts;
+use super::normalized_cost::{Amount, goes_allowed_way};
+use crate::compare::Differences;
 use crate::kinds::{Action, Classification, OldIs, Outcome};
-use crate::rules::{Cost, EqualityWord, ResolvedRules, Scope, Term, has_equality};
+use crate::rules::{Cost, EqualityWord, ResolvedRules, Scope, has_equality};
 use crate::syntax::cursor::Cursor;
 use json_diff::diff::{DiffSite, DocumentRefs};
-use json_diff::json::{Document, NodeId, NodeKind};
+use json_diff::json::{NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Dialect};
 use json_diff::path::{Path, Step};
-use json_diff::pulumi_value;
 use json_diff::sort::Order;
 
 /// A difference with its decision context.
@@ -178,13 +177,11 @@ impl<'a> SiteContext<'a> {
 
     /// Whether only the user's rules for paths inside the value make it force replacement.
     pub fn is_forced_by_users_inner_rule(&self) -> bool {
-        let rules = self.differences.rules();
-        let is_fallback = |level: &[u32]| {
-            rules.state_at(level).resolved.cost.is_some_and(|(_, rule)| rule.source.is_some())
-        };
+        let is_fallback =
+            |rules: &ResolvedRules| rules.cost.as_ref().is_some_and(|(_, rule)| rule.source.is_some());
 
         self.resolved().cost() <= Cost::ChangesId
-            && self.effect_inside(&|level| !is_fallback(level)).most == Action::Replace
+            && self.effect_inside(&|rules| !is_fallback(rules)).most == Action::Replace
             && self.effect_inside(&is_fallback).most != Action::Replace
     }
 
@@ -238,65 +235,14 @@ impl<'a> SiteContext<'a> {
         [Amount::of(terms, self.documents.old, old), Amount::of(terms, self.documents.new, new)]
     }
 
-    /// Whether a child of a value that changes as a whole forces replacement under its own cost.
-    fn child_replaces(&self, cost: Cost, terms: &[Term], document: &Document, child: NodeId) -> bool {
-        if !matches!(cost, Cost::IncreaseOnly | Cost::DecreaseOnly) {
-            return cost == Cost::Immutable;
+    /// The cost that nested rules add to a value that is compared as a whole. `is_counted` selects the members
+    /// by their rules.
+    pub(crate) fn effect_inside(&self, is_counted: &dyn Fn(&ResolvedRules) -> bool) -> ChangeEffect {
+        let level = self.differences.rule_state(self.site.path).level();
+        if !self.differences.rules().patterns().lead_inside(level) {
+            return ChangeEffect::NONE;
         }
-
-        let [missing, present] = [None, Some(child)].map(|node| Amount::of(terms, document, node));
-        match self.site.kind {
-            ChangeKind::Add if missing.is_ordered() => !goes_allowed_way(cost, &[missing, present]),
-            ChangeKind::Delete if missing.is_ordered() => !goes_allowed_way(cost, &[present, missing]),
-            ChangeKind::Add => cost == Cost::DecreaseOnly,
-            ChangeKind::Delete => cost == Cost::IncreaseOnly,
-            _ => true,
-        }
-    }
-
-    /// The cost that nested rules add to a value that is compared as a whole. `is_counted` selects their
-    /// levels.
-    pub(crate) fn effect_inside(&self, is_counted: &dyn Fn(&[u32]) -> bool) -> ChangeEffect {
-        let mut effect = ChangeEffect::NONE;
-        let state = self.differences.rule_state(self.site.path);
-        if !state.leads_on() {
-            return effect;
-        }
-
-        let pair = self.differences.pairs.pair(self.differences.paths.pair_of(self.site.path));
-        let sides = [(&pair.old, self.old), (&pair.new, self.new)];
-        // If either side has an opaque value, such as an unknown, that value may set any child. A child then
-        // counts as changed even if the other side has it at its default.
-        let is_opaque = self.site.kind == ChangeKind::Update
-            && sides
-                .iter()
-                .any(|(document, node)| node.is_some_and(|node| pulumi_value::has_opaque(document, node)));
-
-        for (document, node) in sides {
-            let Some(node) = node else { continue };
-            let rules = self.differences.rules();
-            reach(rules, document, node, state.level().into(), &mut |document, inner, level| {
-                let Some(cost) = rules.cost_at(level) else { return };
-                if !is_counted(level) {
-                    return;
-                }
-
-                let is_known = |document: &Document, inner| !pulumi_value::is_unknown(document, inner);
-                let terms = rules.equalities_at(level);
-                if self.child_replaces(cost, terms, document, inner)
-                    && (is_opaque || !equals_missing(terms, document, inner))
-                    && !is_unset(rules, &rules.state_at(level), document, inner)
-                {
-                    effect.most = Action::Replace;
-                    // The replacement is certain only if the value is readable and known.
-                    if pulumi_value::opened(document, inner, is_known) == Some(true) {
-                        effect.least = Action::Replace;
-                    }
-                }
-                effect.changes_id |= cost == Cost::ChangesId;
-            });
-        }
-        effect
+        MemberCosts::of_site(self.differences, self.site, is_counted)
     }
 }
 

@@ -1,6 +1,7 @@
 //! Derives actions from differences and rules.
 
 mod effect;
+mod members;
 mod normalized_cost;
 mod sites;
 

@@ -56,6 +56,9 @@ pub fn equals_missing(terms: &[Term], document: &Document, node: NodeId) -> bool
     match normalize::apply(terms, NormalValue::Missing, NormalValue::Scalar(scalar)) {
         Ok(NormalPair::Same) => true,
         Ok(NormalPair::Values(NormalValue::Scalar(default), NormalValue::Scalar(value))) => default == value,
+        Ok(NormalPair::Values(NormalValue::Container(default, a), NormalValue::Container(value, b))) => {
+            normalize::one_layout(&default, a) == normalize::one_layout(&value, b)
+        }
         _ => false,
     }
 }

@@ -58,6 +58,12 @@ impl ResolvedRules {
         self.cost.as_ref().map_or(Cost::default(), |(cost, _)| *cost)
     }
 
+    /// Whether no rule sets a cost here but the one that sets the parent's.
+    pub(crate) fn inherits_cost(&self, parent: &ResolvedRules) -> bool {
+        let Some((_, rule)) = &self.cost else { return true };
+        parent.cost.as_ref().is_some_and(|(_, above)| Rc::ptr_eq(rule, above))
+    }
+
     fn is_nothing(&self) -> bool {
         let has_words = self.cost.is_some() || self.scope.is_some() || self.flags.is_some();
         !has_words && !self.is_secret && self.equality.is_none()
@@ -393,17 +399,6 @@ impl Rules {
     pub fn equalities_at(&self, level: &[u32]) -> &[Term] {
         let rules = self.patterns.ending_at(level).map(|rule| &self.all[rule]);
         rules.map(|rule| rule.equalities.as_slice()).find(|terms| !terms.is_empty()).unwrap_or_default()
-    }
-
-    /// The cost set for exactly the paths of a level.
-    pub(crate) fn cost_at(&self, level: &[u32]) -> Option<Cost> {
-        let mut rules = self.patterns.ending_at(level).map(|rule| &self.all[rule]);
-        rules.find_map(|rule| rule.words.iter().find_map(|term| term.word.cost()))
-    }
-
-    /// The state at the paths of a level, without what their ancestors pass on.
-    pub(crate) fn state_at(&self, level: &[u32]) -> RuleState {
-        self.state(level.into(), &ResolvedRules::default())
     }
 
     /// Whether a value at exactly the paths of a level is masked or hashed.

@@ -5,7 +5,7 @@ use super::rule_set::EntryRules;
 use crate::decide::{DecidedSites, SiteContext, SiteDecision};
 use crate::kinds::{Action, Classification, OldIs, SettledBy};
 use crate::mistakes::{forcing_paths, missing_reference_key, misspelled_costs, unused_rules};
-use crate::rules::{ResolvedRules, Scope};
+use crate::rules::{ResolvedRules, Scope, Term};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::diff::{PairId, Side};
 
@@ -91,17 +91,21 @@ fn may_be_drift(context: &SiteContext) -> bool {
     }
 
     // A block that is added or removed is one difference, so the rule can be on a value inside it.
-    let rules = context.differences.rules();
-    let inner_effect = context.effect_inside(&|level| tolerates_drift(&rules.state_at(level).resolved));
-    tolerates_drift(context.resolved()) || inner_effect.most == Action::Replace
+    let inner_effect = context.effect_inside(&|member| {
+        let has_own_scope = matches!(member.scope, Some((_, true)));
+        replaces_only_for_edits(member) || (has_own_scope && ignores_drift(member))
+    });
+    let own = context.resolved();
+    replaces_only_for_edits(own) || ignores_drift(own) || inner_effect.most == Action::Replace
 }
 
-fn tolerates_drift(resolved: &ResolvedRules) -> bool {
-    let replaces_only_for_edits = resolved
-        .cost
-        .as_ref()
-        .is_some_and(|(_, rule)| rule.words.iter().any(|term| term.word.can_replace() && term.has("local")));
-    replaces_only_for_edits || resolved.scope(Scope::IgnoreRemote).is_some()
+fn replaces_only_for_edits(resolved: &ResolvedRules) -> bool {
+    let is_local_cost = |term: &Term| term.word.can_replace() && term.has("local");
+    resolved.cost.as_ref().is_some_and(|(_, rule)| rule.words.iter().any(is_local_cost))
+}
+
+fn ignores_drift(resolved: &ResolvedRules) -> bool {
+    resolved.scope(Scope::IgnoreRemote).is_some()
 }
 
 fn error_at(context: &SiteContext, code: &'static str, reason: &str) -> DiffError {

@@ -11,6 +11,7 @@ mod errors;
 mod flags;
 mod keyed_lists;
 mod laws;
+mod members;
 mod misspelled_costs;
 mod mistaken_rules;
 mod normalizers;

@@ -1,0 +1,202 @@
+//! Finds the cost that the rules for nested paths add to a value that changes as a whole.
+//!
+//! ```text
+//! rules  disk.kind: immutable, disk.id: [computed, immutable], disk.size: increase-only
+//!
+//! {"disk": {"kind": "ssd"}}  is removed   replace
+//! {"disk": {"id": "d-1"}}    is removed   nothing: omitting a computed key is no change
+//! {"disk": {"size": 10}}     is added     nothing: setting a number increases it
+//! {"disk": {"size": 10}}     is unknown   replace: every value that the block holds may change
+//! ```
+//!
+//! Only the values in the documents count, so an unknown block is not assumed to gain an immutable key. Before
+//! Pulumi deletes a resource to replace it, it makes each dependent's whole input unknown, and deletes those
+//! that answer with a replacement.
+
+use super::effect::ChangeEffect;
+use super::normalized_cost::{Amount, equals_missing, goes_allowed_way};
+use crate::compare::{Differences, is_excused_member, is_ignored_key, is_unset, single_state};
+use crate::engine_keys::is_record;
+use crate::kinds::Action;
+use crate::normalize::{self, NormalValue};
+use crate::rules::{Cost, EqualityWord, ResolvedRules, RuleState, Rules, Term, has_equality};
+use json_diff::diff::{DiffSite, Side};
+use json_diff::json::{Document, NodeId, NodeKind};
+use json_diff::kinds::{ChangeKind, Dialect, ValueType};
+use json_diff::path_set::{ReachedStep, has_member};
+use json_diff::pulumi_value::{self, Opened, Scalar};
+use std::rc::Rc;
+
+#[derive(Clone, Copy)]
+pub struct MemberCosts<'a> {
+    rules: &'a Rules,
+    is_counted: &'a dyn Fn(&ResolvedRules) -> bool,
+    /// What happens to each member. It is an update if both sides hold something, such as two secrets.
+    kind: ChangeKind,
+    /// Whether such an update has a value that may set any member, such as an unknown. A member then counts as
+    /// changed even if the other side has it at its default.
+    has_opaque: bool,
+    dialect: Dialect,
+}
+
+impl MemberCosts<'_> {
+    pub fn of_site(
+        differences: &Differences,
+        site: DiffSite,
+        is_counted: &dyn Fn(&ResolvedRules) -> bool,
+    ) -> ChangeEffect {
+        let is_blank = |side| {
+            differences.normal_value(site, side).is_some_and(|(value, _)| normalize::is_empty_value(&value))
+        };
+        let kind = match [Side::Old, Side::New].map(is_blank) {
+            [true, _] => ChangeKind::Add,
+            [_, true] => ChangeKind::Delete,
+            _ => ChangeKind::Update,
+        };
+
+        let (pair, values) = (differences.pair_at(site.path), differences.paths.values(site.path));
+        let sides = [(&pair.old, values.old), (&pair.new, values.new)];
+        let sides = sides.into_iter().filter_map(|(document, node)| Some((document, node?)));
+        let has_opaque = kind == ChangeKind::Update
+            && sides.clone().any(|(document, node)| pulumi_value::has_opaque(document, node));
+
+        let costs =
+            MemberCosts { rules: differences.rules(), is_counted, kind, has_opaque, dialect: pair.dialect };
+        let state = differences.rule_state(site.path);
+        sides.fold(ChangeEffect::NONE, |effect, (document, node)| {
+            effect.and(costs.inside(document, node, state))
+        })
+    }
+
+    /// The cost of what a value holds, also in a secret or a parsed string.
+    fn inside(self, document: &Rc<Document>, node: NodeId, state: &RuleState) -> ChangeEffect {
+        if !self.rules.patterns().lead_inside(state.level()) {
+            return ChangeEffect::NONE;
+        }
+        let Some((document, node, is_secret)) = unwrapped(document, node) else { return ChangeEffect::NONE };
+
+        // An edited secret string stays closed. Otherwise, a new password would count as a new user name too.
+        let is_closed = is_secret && self.kind == ChangeKind::Update;
+        if !is_closed && let Some((parsed, root)) = parsed(state.resolved.equalities(), &document, node) {
+            return MemberCosts { dialect: Dialect::Json, ..self }.of_content(&parsed, root, state);
+        }
+        self.of_content(&document, node, state)
+    }
+
+    fn of_content(self, document: &Rc<Document>, node: NodeId, state: &RuleState) -> ChangeEffect {
+        let is_single = has_equality(state.resolved.equalities(), EqualityWord::OneOrMany)
+            && document.kind(node) != NodeKind::List
+            && !normalize::is_empty(document, node);
+        if is_single && let Some(element) = single_state(self.rules, state, &[&(Rc::clone(document), node)]) {
+            return self.of_child(document, node, &element, state);
+        }
+
+        let mut effect = ChangeEffect::NONE;
+        if document.kind(node) == NodeKind::List {
+            for (index, element) in (0..).zip(document.elements(node)) {
+                let has = |key: &str, wanted: &_| has_member(document, element, key, wanted);
+                let below = self.rules.below(state, &ReachedStep::Element(Some(index), &has));
+                effect = effect.and(self.of_child(document, element, &below, state));
+            }
+        } else if document.kind(node) == NodeKind::Map {
+            for member in document.members(node) {
+                let key = document.str(member.key);
+                let below = self.rules.below(state, &ReachedStep::Key(&key));
+                if below.leads_on() && !self.is_absent(document, &key, member.value, &below) {
+                    effect = effect.and(self.of_child(document, member.value, &below, state));
+                }
+            }
+        }
+        effect
+    }
+
+    /// Whether an object with this member equals one without it.
+    fn is_absent(self, document: &Document, key: &str, value: NodeId, state: &RuleState) -> bool {
+        let is_dropped =
+            self.dialect == Dialect::Pulumi && (document.kind(value) == NodeKind::Null || is_record(key));
+        let is_absent = match self.kind {
+            ChangeKind::Add => is_dropped,
+            ChangeKind::Delete => {
+                is_dropped
+                    || is_ignored_key(&state.resolved, key)
+                    || is_unset(self.rules, state, document, value)
+            }
+            _ => false,
+        };
+        is_absent || (!self.has_opaque && equals_missing(state.resolved.equalities(), document, value))
+    }
+
+    /// The cost of a member or element, and of what it holds.
+    fn of_child(
+        self,
+        document: &Rc<Document>,
+        node: NodeId,
+        state: &RuleState,
+        parent: &RuleState,
+    ) -> ChangeEffect {
+        if is_excused_member(&state.resolved, self.kind, document, node) {
+            return ChangeEffect::NONE;
+        }
+
+        let mut effect = self.inside(document, node, state);
+        // An inherited cost is counted where it is written.
+        if state.resolved.inherits_cost(&parent.resolved) || !(self.is_counted)(&state.resolved) {
+            return effect;
+        }
+
+        let cost = state.resolved.cost();
+        effect.changes_id |= cost == Cost::ChangesId;
+        if self.replaces(cost, state.resolved.equalities(), document, node)
+            && !is_unset(self.rules, state, document, node)
+        {
+            effect.most = Action::Replace;
+            // The replacement is certain only if the value is readable and known.
+            if pulumi_value::opened(document, node, pulumi_value::is_unknown) == Some(false) {
+                effect.least = Action::Replace;
+            }
+        }
+        effect
+    }
+
+    /// Whether a member forces replacement under its own cost.
+    fn replaces(self, cost: Cost, terms: &[Term], document: &Document, node: NodeId) -> bool {
+        if !matches!(cost, Cost::IncreaseOnly | Cost::DecreaseOnly) {
+            return cost == Cost::Immutable;
+        }
+
+        let [missing, present] = [None, Some(node)].map(|node| Amount::of(terms, document, node));
+        match self.kind {
+            ChangeKind::Add if missing.is_ordered() => !goes_allowed_way(cost, &[missing, present]),
+            ChangeKind::Delete if missing.is_ordered() => !goes_allowed_way(cost, &[present, missing]),
+            ChangeKind::Add => cost == Cost::DecreaseOnly,
+            ChangeKind::Delete => cost == Cost::IncreaseOnly,
+            _ => true,
+        }
+    }
+}
+
+/// A value without its secret marker, and whether it had one. `None` if it is unknown or masked.
+fn unwrapped(document: &Rc<Document>, node: NodeId) -> Option<(Rc<Document>, NodeId, bool)> {
+    let is_masked_or_unknown =
+        matches!(pulumi_value::type_of(document, node), ValueType::Secret | ValueType::Unknown);
+    if !is_masked_or_unknown && !pulumi_value::is_special(document, node) {
+        return Some((Rc::clone(document), node, false));
+    }
+
+    let (document, node) = match pulumi_value::open(document, node)? {
+        Opened::Here(inner) => (Rc::clone(document), inner),
+        Opened::Text(inner) => (Rc::new(inner), NodeId::ROOT),
+    };
+    (!pulumi_value::is_unknown(&document, node)).then_some((document, node, true))
+}
+
+/// The list or object in a string, if the keywords parse it.
+fn parsed(terms: &[Term], document: &Document, node: NodeId) -> Option<(Rc<Document>, NodeId)> {
+    if terms.is_empty() || document.kind(node) != NodeKind::String {
+        return None;
+    }
+    match normalize::as_written(terms, NormalValue::Scalar(Scalar::at(document, node)?)) {
+        Ok(NormalValue::Container(document, root)) => Some((document, root)),
+        _ => None,
+    }
+}
