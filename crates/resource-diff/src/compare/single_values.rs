@@ -1,4 +1,4 @@
-//! Applies the rules for a list's elements to two values that `one-or-many` makes lists of one.
+//! Applies the rules for a list's elements to a value that `one-or-many` makes a list of one.
 //!
 //! ```text
 //! rules  disk: one-or-many, disk[*].kind: immutable
@@ -13,9 +13,9 @@
 use super::differences::Differences;
 use crate::normalize::{self, NormalValue};
 use crate::rules::{EqualityWord, RuleState, Rules, Term, has_equality};
-use json_diff::diff::{DiffSite, Side};
+use json_diff::diff::{DiffSite, DocumentPair, NodePair, PathPart, Side};
 use json_diff::json::{Document, NodeId, NodeKind};
-use json_diff::kinds::ValueType;
+use json_diff::kinds::{ChangeKind, ValueType};
 use json_diff::path_set::{ReachedStep, has_member};
 use json_diff::pulumi_value::type_of;
 use std::rc::Rc;
@@ -23,15 +23,32 @@ use std::rc::Rc;
 type SingleValue = (Rc<Document>, NodeId);
 
 impl Differences {
-    /// Compares two single values as elements. Returns false, and adds nothing, if they are not two single
-    /// values, or if no rule is for elements.
+    /// Compares a single value with another one, or with an empty list, under the rules for elements. Returns
+    /// false, and adds nothing, for other values, or if no rule is for elements.
     pub(super) fn compare_single_values(
         &mut self,
         site: DiffSite,
         values: [&NormalValue; 2],
         terms: &[Term],
     ) -> bool {
-        let Some([old, new]) = self.single_values(site, values) else { return false };
+        match values {
+            [old, new] if is_empty_list(old) => self.compare_with_no_element(site, new, Side::New),
+            [old, new] if is_empty_list(new) => self.compare_with_no_element(site, old, Side::Old),
+            _ => self.compare_as_elements(site, values, terms),
+        }
+    }
+
+    fn compare_as_elements(&mut self, site: DiffSite, values: [&NormalValue; 2], terms: &[Term]) -> bool {
+        let (Some(old), Some(new)) =
+            (self.single_value(site, values[0], Side::Old), self.single_value(site, values[1], Side::New))
+        else {
+            return false;
+        };
+        // `{}` is an element only against another object.
+        if values.into_iter().any(normalize::is_empty_value) && !values.into_iter().all(is_map) {
+            return false;
+        }
+
         let state_of =
             |values: &[&SingleValue]| single_state(self.rules(), self.rule_state(site.path), values);
         let Some(state) = state_of(&[&old, &new]) else { return false };
@@ -49,22 +66,44 @@ impl Differences {
         true
     }
 
-    /// An empty value is no element, except for `{}` against another object.
-    fn single_values(&self, site: DiffSite, [old, new]: [&NormalValue; 2]) -> Option<[SingleValue; 2]> {
-        let are_maps = is_map(old) && is_map(new);
-        let single = |value: &NormalValue, side: Side| match value {
-            NormalValue::Container(document, node) if is_map(value) => {
-                (are_maps || document.len(*node) > 0).then(|| (Rc::clone(document), *node))
-            }
+    /// Classifies the single value of one side as an added or removed element.
+    fn compare_with_no_element(&mut self, site: DiffSite, value: &NormalValue, side: Side) -> bool {
+        if normalize::is_empty_value(value) {
+            return false;
+        }
+        let Some(single) = self.single_value(site, value, side) else { return false };
+        let Some(state) = single_state(self.rules(), self.rule_state(site.path), &[&single]) else {
+            return false;
+        };
+
+        let (document, node) = single;
+        let DocumentPair { old, new, .. } = self.pair_at(site.path).clone();
+        let (kind, values, [old_document, new_document]) = match side {
+            Side::Old => (ChangeKind::Delete, NodePair { old: Some(node), new: None }, [document, new]),
+            Side::New => (ChangeKind::Add, NodePair { old: None, new: Some(node) }, [old, document]),
+        };
+
+        let pair = self.inner_pair(site, old_document, new_document, None);
+        let list = self.add_inner_path(site, true, pair, NodePair::default());
+        let path = self.paths.below(list, PathPart::Index(0), values);
+        self.resolve_new_paths();
+        self.set_last_rule_state(state);
+        self.classify_leaf(DiffSite { path, kind });
+        true
+    }
+
+    /// An object, or a scalar that is not empty.
+    fn single_value(&self, site: DiffSite, value: &NormalValue, side: Side) -> Option<SingleValue> {
+        match value {
+            NormalValue::Container(document, node) if is_map(value) => Some((Rc::clone(document), *node)),
             // The keywords of the list do not apply to its elements, so take the scalar as written.
-            NormalValue::Scalar(_) if !normalize::is_empty_value(value) => {
+            NormalValue::Scalar(_) => {
                 let (document, node) =
                     (self.pair_at(site.path).side(side), self.paths.values(site.path).side(side)?);
                 (!normalize::is_empty(document, node)).then(|| (Rc::clone(document), node))
             }
             _ => None,
-        };
-        Some([single(old, Side::Old)?, single(new, Side::New)?])
+        }
     }
 }
 
@@ -79,4 +118,8 @@ pub fn single_state(rules: &Rules, list: &RuleState, values: &[&SingleValue]) ->
 
 fn is_map(value: &NormalValue) -> bool {
     matches!(value, NormalValue::Container(document, node) if document.kind(*node) == NodeKind::Map)
+}
+
+fn is_empty_list(value: &NormalValue) -> bool {
+    !is_map(value) && matches!(value, NormalValue::Container(document, list) if document.len(*list) == 0)
 }

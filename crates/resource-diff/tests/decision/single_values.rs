@@ -103,3 +103,18 @@ fn a_default_keeps_its_meaning_beside_the_rules_for_elements() {
         {}, {"a": "{\"path\": 1}"} => Replace;
     }
 }
+
+#[test]
+fn against_an_empty_list_a_single_value_is_an_added_or_removed_element() {
+    table! {
+        rules {"a": ["one-or-many", "immutable"], "a[*]": "backend-default"}
+        {"a": "x"}, {"a": []}  => NoOp;
+        {"a": []},  {"a": "x"} => Replace;
+        {"a": ""},  {"a": []}  => Replace;
+
+        rules {"a": ["json", "one-or-many"], "a[*].size": "increase-only", "a.kind": "immutable"}
+        {"a": "[]"},            {"a": "{\"size\": 1}"} => Update;
+        {"a": "{\"size\": 1}"}, {"a": "[]"}            => Replace;
+        {"a": "{\"kind\": 1}"}, {"a": "[]"}            => Replace;
+    }
+}
