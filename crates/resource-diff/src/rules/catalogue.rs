@@ -723,7 +723,11 @@ pub fn find(name: &str) -> Option<&'static CatalogueEntry> {
 /// The terms of providers and schemas, in lowercase and without separators.
 const OTHER_NAMES_OF_IMMUTABLE: [&str; 4] = ["forcenew", "requiresreplace", "replaceonchanges", "createonly"];
 
-/// Suggests keywords for an unknown name: prefix matches first, then likely typos.
+/// The most edits by which a name is a typo of a keyword.
+const MAX_TYPO_EDITS: usize = 2;
+
+/// Suggests keywords for an unknown name: those that it abbreviates, or else those of which it is a typo. A
+/// distant guess does harm, as `ignore` for `ignoreCase` would hide every change.
 pub fn nearest(name: &str) -> Vec<&'static str> {
     let name = name.to_ascii_lowercase();
     if OTHER_NAMES_OF_IMMUTABLE.contains(&name.replace(['-', '_'], "").as_str()) {
@@ -733,7 +737,13 @@ pub fn nearest(name: &str) -> Vec<&'static str> {
     let mut least = None;
     let mut names = Vec::new();
     for entry in CATALOGUE {
-        let distance = (!entry.name.starts_with(&name), edit_distance(entry.name, &name));
+        let is_abbreviated = !name.is_empty() && entry.name.starts_with(&name);
+        let edits = edit_distance(entry.name, &name);
+        if !is_abbreviated && edits > MAX_TYPO_EDITS {
+            continue;
+        }
+
+        let distance = (!is_abbreviated, edits);
         if least.is_none_or(|least| distance < least) {
             least = Some(distance);
             names.clear();
@@ -785,7 +795,7 @@ mod tests {
 
     #[test]
     fn names_the_nearest_word() {
-        let table: [(&str, &[&str]); 7] = [
+        let table: [(&str, &[&str]); 10] = [
             ("ForceNew", &["immutable"]),
             ("create-only", &["immutable"]),
             ("imutable", &["mutable", "immutable"]),
@@ -793,6 +803,9 @@ mod tests {
             ("Integer", &["integer"]),
             ("case_insensitive", &["case-insensitive"]),
             ("increaseonly", &["increase-only"]),
+            ("ignoreCase", &[]),
+            ("ignore-order", &[]),
+            ("unordered", &[]),
         ];
         for (typo, expected) in table {
             assert_eq!(nearest(typo), expected, "{typo}");

@@ -37,8 +37,13 @@ impl Term {
             None => (written, None),
         };
         let Some(entry) = catalogue::find(name) else {
-            let nearest = listed(catalogue::nearest(name).into_iter(), " or ");
-            let message = format!("unknown rule keyword `{name}`; did you mean {nearest}?");
+            let nearest = catalogue::nearest(name);
+            let hint = if nearest.is_empty() {
+                "see the rule reference for all keywords".to_owned()
+            } else {
+                format!("did you mean {}?", listed(nearest.into_iter(), " or "))
+            };
+            let message = format!("unknown rule keyword `{name}`; {hint}");
             return Err(Problem::new(Code::UnknownWord, message, None));
         };
 
