@@ -73,7 +73,8 @@ impl Differences {
 
         let terms = self.rule_state(site.path).resolved.equalities();
         let Ok(NormalPair::Values(old, new)) = normalize::apply(terms, old, new) else { return None };
-        if self.compare_whole(site, &old, &new).is_some() {
+        let has_null = normalize::is_none(&old) || normalize::is_none(&new);
+        if has_null || self.compare_whole(site, &old, &new).is_some() {
             return None;
         }
 
@@ -293,10 +294,10 @@ impl Differences {
                 Some((document, elements))
             }
             NormalValue::Container(document, node) => single(&document, node),
-            NormalValue::Scalar(_) => {
+            NormalValue::Scalar(_) if !normalize::is_empty_value(&value) => {
                 single(self.pair_at(site.path).side(side), self.paths.values(site.path).side(side)?)
             }
-            NormalValue::Missing => None,
+            _ => None,
         }
     }
 

@@ -91,3 +91,15 @@ fn secrets_that_are_nested_too_deeply_to_open_may_have_changed() {
     let side = |value| format!(r#"{{"a": {}{value}{}}}"#, "{SECRET: ".repeat(4_000), "}".repeat(4_000));
     assert_eq!(outcome("{}", &side(1), &side(2)), Outcome::NoOpOrUpdate);
 }
+
+#[test]
+fn a_secret_null_is_null() {
+    table! {
+        rules {"a": "one-or-many", "a[*]": ["quantity", "increase-only"]}
+        {"a": {SECRET: null}}, {"a": [null]}  => Update;
+        {"a": {SECRET: null}}, {"a": ["2Gi"]} => Update;
+
+        rules {"a": ["write-only", "null-is-missing", "immutable"], "a[*]": "string"}
+        {"a": null}, {"a": {SECRET: ["x"]}} => NoOp;
+    }
+}
