@@ -11,6 +11,7 @@
 //! Neither document has an index, so the path gets none. Only the rules take that step.
 
 use super::differences::Differences;
+use crate::kinds::{Classification, SettledBy};
 use crate::normalize::{self, NormalValue};
 use crate::rules::{EqualityWord, RuleState, Rules, Term, has_equality};
 use json_diff::diff::{DiffSite, DocumentPair, NodePair, PathPart, Side};
@@ -62,8 +63,25 @@ impl Differences {
 
         let base = self.open_site(site, terms, old, new);
         self.set_last_rule_state(state);
-        self.compare_inside(site, base, terms);
+        let are_scalars = !values.into_iter().any(is_map);
+        if are_scalars && self.are_equal_in_chain(DiffSite { path: base, ..site }, terms) {
+            self.push(site, Classification::Same(SettledBy::Rule));
+        } else {
+            self.compare_inside(site, base, terms);
+        }
         true
+    }
+
+    /// Whether two scalars are equal under the element's normalizers, once the list's have run, as `base64` may.
+    fn are_equal_in_chain(&self, element: DiffSite, list_terms: &[Term]) -> bool {
+        let own = self.rule_state(element.path).resolved.equalities();
+        let mut chain: Vec<Term> = list_terms.iter().filter(|term| !term.is_of_lists()).cloned().collect();
+        if chain.is_empty() || own.is_empty() {
+            return false;
+        }
+
+        chain.extend_from_slice(own);
+        !self.retry(element, &chain).classification.has_effect()
     }
 
     /// Classifies the single value of one side as an added or removed element.
@@ -96,7 +114,7 @@ impl Differences {
     fn single_value(&self, site: DiffSite, value: &NormalValue, side: Side) -> Option<SingleValue> {
         match value {
             NormalValue::Container(document, node) if is_map(value) => Some((Rc::clone(document), *node)),
-            // The keywords of the list do not apply to its elements, so take the scalar as written.
+            // A normalized scalar is in no document, so take it as written.
             NormalValue::Scalar(_) => {
                 let (document, node) =
                     (self.pair_at(site.path).side(side), self.paths.values(site.path).side(side)?);

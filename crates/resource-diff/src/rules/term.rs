@@ -82,6 +82,19 @@ impl Term {
         self.word.equality().is_some_and(EqualityWord::is_of_containers)
     }
 
+    /// Whether it says that the value is a list. No keyword for scalars may share its rule.
+    pub fn is_of_lists(&self) -> bool {
+        matches!(
+            self.word.equality(),
+            Some(EqualityWord::Set | EqualityWord::Keyed | EqualityWord::OneOrMany)
+        )
+    }
+
+    /// Whether it applies only to scalars.
+    pub fn is_of_scalars(&self) -> bool {
+        self.word.equality().is_some_and(EqualityWord::is_of_scalars)
+    }
+
     /// Whether it converts a scalar to another type.
     pub(crate) fn converts_type(&self) -> bool {
         matches!(

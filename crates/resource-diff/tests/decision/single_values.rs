@@ -118,3 +118,16 @@ fn against_an_empty_list_a_single_value_is_an_added_or_removed_element() {
         {"a": "{\"kind\": 1}"}, {"a": "[]"}            => Replace;
     }
 }
+
+#[test]
+fn the_normalizers_of_the_list_precede_those_of_a_single_element() {
+    table! {
+        rules {"a": ["base64", "one-or-many"], "a[*]": ["case-insensitive", "immutable"]}
+        {"a": "YWJj"}, {"a": "QUJD"} => NoOp;
+        {"a": "YWJj"}, {"a": "YWJk"} => Replace;
+
+        rules {"a": ["ref", "one-or-many"], "a[*]": ["case-insensitive", "immutable"]}
+        {"a": {"id": "x"}}, {"a": "X"} => NoOp;
+        {"a": {"id": "x"}}, {"a": "y"} => Replace;
+    }
+}
