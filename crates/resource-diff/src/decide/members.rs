@@ -21,7 +21,7 @@ use crate::kinds::Action;
 use crate::normalize::{self, NormalValue};
 use crate::rules::{Cost, EqualityWord, ResolvedRules, RuleState, Rules, Term, has_equality};
 use json_diff::diff::{DiffSite, Side};
-use json_diff::json::{Document, NodeId, NodeKind};
+use json_diff::json::{Document, Member, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Dialect, ValueType};
 use json_diff::path_set::{ReachedStep, has_member};
 use json_diff::pulumi_value::{self, Opened, Scalar};
@@ -88,7 +88,7 @@ impl MemberCosts<'_> {
             && document.kind(node) != NodeKind::List
             && !normalize::is_empty(document, node);
         if is_single && let Some(element) = single_state(self.rules, state, &[&(Rc::clone(document), node)]) {
-            return self.of_child(document, node, &element, state);
+            return self.of_element(document, node, &element, state);
         }
 
         let mut effect = ChangeEffect::NONE;
@@ -96,18 +96,53 @@ impl MemberCosts<'_> {
             for (index, element) in (0..).zip(document.elements(node)) {
                 let has = |key: &str, wanted: &_| has_member(document, element, key, wanted);
                 let below = self.rules.below(state, &ReachedStep::Element(Some(index), &has));
-                effect = effect.and(self.of_child(document, element, &below, state));
+                effect = effect.and(self.of_element(document, element, &below, state));
             }
         } else if document.kind(node) == NodeKind::Map {
             for member in document.members(node) {
-                let key = document.str(member.key);
-                let below = self.rules.below(state, &ReachedStep::Key(&key));
-                if below.leads_on() && !self.is_absent(document, &key, member.value, &below) {
-                    effect = effect.and(self.of_child(document, member.value, &below, state));
-                }
+                effect = effect.and(self.of_member(document, member, state));
             }
         }
         effect
+    }
+
+    fn of_element(
+        self,
+        document: &Rc<Document>,
+        node: NodeId,
+        state: &RuleState,
+        list: &RuleState,
+    ) -> ChangeEffect {
+        if is_excused_member(&state.resolved, self.kind, document, node) {
+            return ChangeEffect::NONE;
+        }
+        self.inside(document, node, state).and(self.own_cost(document, node, state, list))
+    }
+
+    fn of_member(
+        self,
+        document: &Rc<Document>,
+        Member { key, value }: Member,
+        block: &RuleState,
+    ) -> ChangeEffect {
+        let key = document.str(key);
+        let state = self.rules.below(block, &ReachedStep::Key(&key));
+        if !state.leads_on()
+            || is_excused_member(&state.resolved, self.kind, document, value)
+            || self.is_absent(document, &key, value, &state)
+        {
+            return ChangeEffect::NONE;
+        }
+
+        if !is_unset(self.rules, &state, document, value) {
+            return self.inside(document, value, &state).and(self.own_cost(document, value, &state, block));
+        }
+        // An object that `optional` takes for unset may still set a computed member.
+        if self.kind == ChangeKind::Delete {
+            ChangeEffect::NONE
+        } else {
+            self.inside(document, value, &state)
+        }
     }
 
     /// Whether an object with this member equals one without it.
@@ -116,46 +151,32 @@ impl MemberCosts<'_> {
             self.dialect == Dialect::Pulumi && (document.kind(value) == NodeKind::Null || is_record(key));
         let is_absent = match self.kind {
             ChangeKind::Add => is_dropped,
-            ChangeKind::Delete => {
-                is_dropped
-                    || is_ignored_key(&state.resolved, key)
-                    || is_unset(self.rules, state, document, value)
-            }
+            ChangeKind::Delete => is_dropped || is_ignored_key(&state.resolved, key),
             _ => false,
         };
         is_absent || (!self.has_opaque && equals_missing(state.resolved.equalities(), document, value))
     }
 
-    /// The cost of a member or element, and of what it holds.
-    fn of_child(
+    /// The cost that a rule gives this very value. An inherited one is counted where it is written.
+    fn own_cost(
         self,
-        document: &Rc<Document>,
+        document: &Document,
         node: NodeId,
         state: &RuleState,
         parent: &RuleState,
     ) -> ChangeEffect {
-        if is_excused_member(&state.resolved, self.kind, document, node) {
+        let resolved = &state.resolved;
+        if resolved.inherits_cost(&parent.resolved) || !(self.is_counted)(resolved) {
             return ChangeEffect::NONE;
         }
-
-        let mut effect = self.inside(document, node, state);
-        // An inherited cost is counted where it is written.
-        if state.resolved.inherits_cost(&parent.resolved) || !(self.is_counted)(&state.resolved) {
-            return effect;
+        if !self.replaces(resolved.cost(), resolved.equalities(), document, node) {
+            return ChangeEffect { changes_id: resolved.cost() == Cost::ChangesId, ..ChangeEffect::NONE };
         }
 
-        let cost = state.resolved.cost();
-        effect.changes_id |= cost == Cost::ChangesId;
-        if self.replaces(cost, state.resolved.equalities(), document, node)
-            && !is_unset(self.rules, state, document, node)
-        {
-            effect.most = Action::Replace;
-            // The replacement is certain only if the value is readable and known.
-            if pulumi_value::opened(document, node, pulumi_value::is_unknown) == Some(false) {
-                effect.least = Action::Replace;
-            }
-        }
-        effect
+        // The replacement is certain only if the value is readable and known.
+        let is_certain = pulumi_value::opened(document, node, pulumi_value::is_unknown) == Some(false);
+        let least = if is_certain { Action::Replace } else { Action::NoOp };
+        ChangeEffect { least, most: Action::Replace, changes_id: false }
     }
 
     /// Whether a member forces replacement under its own cost.

@@ -48,6 +48,11 @@ pub fn equals_missing(terms: &[Term], document: &Document, node: NodeId) -> bool
     if terms.is_empty() || !document.is_member_value(node) {
         return false;
     }
+    pulumi_value::opened(document, node, |document, node| content_equals_missing(terms, document, node))
+        == Some(true)
+}
+
+fn content_equals_missing(terms: &[Term], document: &Document, node: NodeId) -> bool {
     if matches!(document.kind(node), NodeKind::List | NodeKind::Map) {
         return document.len(node) == 0 && has_equality(terms, EqualityWord::EmptyIsMissing);
     }

@@ -99,3 +99,13 @@ fn a_single_value_is_added_or_removed_as_an_element() {
         {}, {"a": {"b": {"c": 1}}} => Replace;
     }
 }
+
+#[test]
+fn optional_excuses_no_element() {
+    table! {
+        rules {"a[*]": ["optional(7)", "immutable"]}
+        {"a": [7]}, {"a": []}      => Replace;
+        {"a": [7]}, {}             => Replace;
+        {"a": [7]}, {"a": UNKNOWN} => NoOpOrReplace;
+    }
+}

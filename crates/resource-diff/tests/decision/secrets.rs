@@ -101,5 +101,9 @@ fn a_secret_null_is_null() {
 
         rules {"a": ["write-only", "null-is-missing", "immutable"], "a[*]": "string"}
         {"a": null}, {"a": {SECRET: ["x"]}} => NoOp;
+
+        rules {"a.k": ["null-is-missing", "immutable"]}
+        {}, {"a": {"k": {SECRET: null}}} => Update;
+        {}, {"a": {"k": {SECRET: "x"}}}  => Replace;
     }
 }
