@@ -252,7 +252,7 @@ pub fn key_names(terms: &[Term]) -> Option<Vec<String>> {
 }
 
 /// The key of a keyed list element: its members with these names, some of which may be absent. `None` if one is
-/// not a known scalar. A secret scalar counts as its content.
+/// not a known scalar. A secret scalar counts as its content, and a parsed string as its document.
 pub fn key_of(
     rules: &Rules,
     document: &Rc<Document>,
@@ -278,6 +278,9 @@ pub fn key_of(
         let value = NormalValue::Scalar(pulumi_value::opened(document, member, known_scalar)??);
         match normalize::canonical(below.resolved.equalities(), value) {
             Ok(NormalValue::Scalar(value)) => scalar(&value, &mut key),
+            Ok(NormalValue::Container(..)) => {
+                key.extend(canonical_text(rules, Dialect::Json, document, member, &below)?)
+            }
             _ => return None,
         }
     }

@@ -135,6 +135,9 @@ fn keys_are_matched_under_rules_that_need_both_sides() {
         rules {"a": "keyed(k)", "a[*].k": "path-suffix", "a[k=\"x\"]": "ignore"}
         {"a": [{"k": "p/y"}, {"k": "p/z"}]}, {"a": [{"k": "z"}, {"k": "y"}]} => NoOp;
         {"a": [{"k": "x"}, {"k": "p/z"}]},   {"a": [{"k": "z"}, {"k": "y"}]} => Update;
+
+        rules {"a": "set", "a[*]": "keyed(k)", "a[*][*].k": "json"}
+        {"a": [[{"k": "[1]"}, {"k": "[2]"}], []]}, {"a": [[], [{"k": "[ 2 ]"}, {"k": "[ 1 ]"}]]} => NoOp;
     }
 }
 
