@@ -31,7 +31,7 @@ use super::scope::{self, Exclusion};
 use crate::engine_keys::{DEFAULTS, is_record};
 use crate::kinds::{Classification, SettledBy};
 use crate::normalize::{self, NormalValue};
-use crate::rules::{Cost, RuleState, Rules, Scope, Term};
+use crate::rules::{Cost, Rule, RuleState, Rules, Scope, Term};
 use json_diff::diagnostic::Code;
 use json_diff::diff::{
     DiffSite, DocumentPair, DocumentPairs, DocumentRefs, NodePair, PairId, PathId, PathPart, PathTree,
@@ -233,8 +233,16 @@ impl Differences {
 
     /// The normalizers of the value at a path. A normalized value has those of the value as written.
     pub fn equalities_of(&self, path: PathId) -> &[Term] {
+        self.equality_rule_of(path).map_or(&[], |rule| &rule.equalities)
+    }
+
+    /// The rule that has those normalizers.
+    pub fn equality_rule_of(&self, path: PathId) -> Option<&Rule> {
         let is_normalized = matches!(self.paths.part(path), PathPart::Inside { .. });
-        self.rule_state(if is_normalized { self.paths.parent(path) } else { path }).resolved.equalities()
+        self.rule_state(if is_normalized { self.paths.parent(path) } else { path })
+            .resolved
+            .equality
+            .as_deref()
     }
 
     /// The documents that a path ends in.

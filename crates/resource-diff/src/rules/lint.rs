@@ -105,12 +105,8 @@ fn contradicts(members: &[(String, json_diff::path::Literal)]) -> bool {
 }
 
 fn is_for_elements(_: &Rules, rule: &Rule) -> Option<(Code, String)> {
-    let find = |is_wanted: fn(EqualityWord) -> bool| {
-        rule.equalities.iter().find(|term| term.word.equality().is_some_and(is_wanted))
-    };
-    let of_list =
-        find(|word| matches!(word, EqualityWord::Set | EqualityWord::Keyed | EqualityWord::OneOrMany))?;
-    let of_scalar = find(EqualityWord::is_of_scalars)?;
+    let of_list = rule.equalities.iter().find(|term| term.is_of_lists())?;
+    let of_scalar = rule.equalities.iter().find(|term| term.is_of_scalars())?;
     let message = format!(
         "`{of_list}` describes a list, but `{of_scalar}` does not apply to list elements; move it to `{}[*]`",
         rule.pattern

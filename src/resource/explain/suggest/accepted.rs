@@ -3,12 +3,13 @@
 //! A rule suggested for one list element also applies to the others.
 
 use crate::schema::Grade;
-use json_diff::json::NodeKind;
+use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::kinds::ChangeKind;
 use json_diff::path::{Path, Step};
 use json_diff::path_set::Patterns;
 use resource_diff::decide::SiteContext;
-use resource_diff::rules::Term;
+use resource_diff::normalize::document_in;
+use resource_diff::rules::{EqualityWord, Term, has_equality};
 
 /// The keywords suggested so far, by rule pattern.
 #[derive(Default)]
@@ -105,4 +106,19 @@ pub fn rule_pattern(context: &SiteContext) -> Path {
         }
     }
     Path(steps)
+}
+
+/// Whether `one-or-many` makes a list's element of both values. Their keywords then belong to `[*]`. A string
+/// that holds a document is parsed by a keyword beside `one-or-many` instead.
+pub fn are_single_scalars(context: &SiteContext) -> bool {
+    let is_single = |(document, node): (&Document, Option<NodeId>)| {
+        node.is_some_and(|node| match document.kind(node) {
+            NodeKind::Null | NodeKind::List | NodeKind::Map => false,
+            NodeKind::String => !document.is(node, "") && document_in(&document.str(node)).is_none(),
+            _ => true,
+        })
+    };
+    has_equality(context.differences.equalities_of(context.site.path), EqualityWord::OneOrMany)
+        && is_single((context.documents.old, context.old))
+        && is_single((context.documents.new, context.new))
 }

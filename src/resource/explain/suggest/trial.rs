@@ -3,7 +3,7 @@
 //! Remaining differences in a matched list or decoded document are explained recursively. A normalizer is not
 //! suggested if it exposes nested rules that make the action stronger.
 
-use super::accepted::rule_pattern;
+use super::accepted::{are_single_scalars, rule_pattern};
 use super::candidates::{CandidateSite, WITH_TERMS};
 use super::conversion::{Conversion, conversion};
 use super::questions::Question;
@@ -19,7 +19,7 @@ use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
 use resource_diff::compare::Differences;
 use resource_diff::decide::SiteContext;
-use resource_diff::rules::{EqualityWord, STEPS, Term, Word, equalities, has_equality};
+use resource_diff::rules::{EqualityWord, Rule, STEPS, Term, Word, equalities, has_equality};
 use resource_diff::syntax::cursor::Cursor;
 use std::borrow::Cow;
 use std::cell::LazyCell;
@@ -37,6 +37,8 @@ pub struct TrialSite<'c> {
     pattern: Path,
     /// The pattern's index in `AcceptedWords`.
     number: usize,
+    /// The rule whose normalizers a rule for that pattern would override.
+    in_force: Option<&'c Rule>,
 }
 
 #[derive(Clone, Copy)]
@@ -139,7 +141,7 @@ impl Explainer<'_> {
 
         let grade = if same_if.is_some() { Grade::Likely } else { Grade::Certain };
         let terms = [Term::new(Word::Equality(word), "")];
-        let words = self.words_with(site, &terms, grade).into_owned();
+        let words = self.words_with(site, &terms, grade)?.into_owned();
         let converted = context.differences.retry(context.site, &equalities(&words));
         if converted.classification != Classification::Different {
             return None;
@@ -172,20 +174,20 @@ impl Explainer<'_> {
         if would_reveal || self.masking.is_of_secret(site.context) {
             return None;
         }
-        Some(self.accept_question(site, question))
+        self.accept_question(site, question)
     }
 
     /// Records a question's keyword as accepted, and returns its suggestion.
-    fn accept_question(&mut self, site: &TrialSite, question: Question) -> RuleSuggestion {
+    fn accept_question(&mut self, site: &TrialSite, question: Question) -> Option<RuleSuggestion> {
         let number = question.record.as_ref().map_or(site.number, |record| self.accepted.number(record));
         let cause = match cause::of_place(site.context) {
             Cause::Real => cause::of_word(question.term.word).unwrap_or(Cause::Real),
             cause => cause,
         };
 
-        let suggestion = self.question_suggestion(site, &question, cause);
+        let suggestion = self.question_suggestion(site, &question, cause)?;
         self.accepted.add(number, &[question.term], Grade::Ask);
-        suggestion
+        Some(suggestion)
     }
 
     /// The suggestion for a value known after apply.
@@ -193,28 +195,50 @@ impl Explainer<'_> {
         let question = Question::of_unknown(context, self.plan_metadata)
             .map(|question| (self.trial_site(context), question));
         let suggestion =
-            question.map(|(site, question)| self.question_suggestion(&site, &question, Cause::Unknown));
+            question.and_then(|(site, question)| self.question_suggestion(&site, &question, Cause::Unknown));
         FoundSuggestion { suggestion, nested: None }
     }
 
-    fn question_suggestion(&self, site: &TrialSite, question: &Question, cause: Cause) -> RuleSuggestion {
+    fn question_suggestion(
+        &self,
+        site: &TrialSite,
+        question: &Question,
+        cause: Cause,
+    ) -> Option<RuleSuggestion> {
         let term = std::slice::from_ref(&question.term);
         let rule = SuggestedRule {
             pattern: question.record.as_ref().unwrap_or(&site.pattern).clone(),
             words: match question.record {
                 Some(_) => term.to_vec(),
-                None => self.words_with(site, term, Grade::Ask).into_owned(),
+                None => self.words_with(site, term, Grade::Ask)?.into_owned(),
             },
             same_if: Some(question.same_if.to_owned()),
         };
-        RuleSuggestion { grade: Grade::Ask, rules: vec![rule], cause, settles_all: true }
+        Some(RuleSuggestion { grade: Grade::Ask, rules: vec![rule], cause, settles_all: true })
     }
 
     pub fn trial_site<'c>(&mut self, context: &'c SiteContext<'c>) -> TrialSite<'c> {
-        let pattern = rule_pattern(context);
-        let pattern = if self.narrowed.contains(&pattern) { context.path() } else { pattern };
+        let is_element = are_single_scalars(context);
+        let for_value = |mut pattern: Path| {
+            if is_element && pattern.0.len() == context.path().0.len() {
+                pattern.0.push(Step::AnyElement);
+            }
+            pattern
+        };
+        let pattern = for_value(rule_pattern(context));
+        let pattern = if self.narrowed.contains(&pattern) { for_value(context.path()) } else { pattern };
         let number = self.accepted.number(&pattern);
-        TrialSite { context, pattern, number }
+
+        let in_force = if is_element {
+            context
+                .resolved()
+                .equality
+                .as_deref()
+                .filter(|rule| !has_equality(&rule.words, EqualityWord::OneOrMany))
+        } else {
+            context.differences.equality_rule_of(context.site.path)
+        };
+        TrialSite { context, pattern, number, in_force }
     }
 
     /// Whether earlier suggestions for the same pattern resolve this difference.
@@ -222,7 +246,7 @@ impl Explainer<'_> {
         if self.accepted.words(site.number, Grade::Likely).next().is_none() {
             return false;
         }
-        let words = self.words_with(site, &[], Grade::Likely);
+        let Some(words) = self.words_with(site, &[], Grade::Likely) else { return false };
         let retried = site.context.differences.retry(site.context.site, &equalities(&words));
         matches!(retried.classification, Classification::Same(_))
     }
@@ -253,7 +277,7 @@ impl Explainer<'_> {
         paired: Differences,
     ) -> Option<RuleSuggestion> {
         let checkpoint = self.accepted.count();
-        let trial = Trial { words: self.words_with(site, words.terms, words.grade), opened: Some(paired) };
+        let trial = Trial { words: self.words_with(site, words.terms, words.grade)?, opened: Some(paired) };
         let suggestion = self.explain_trial(site, words, trial)?.suggestion?;
         if !suggestion.settles_all || suggestion.rules.len() < 2 {
             self.accepted.rewind(checkpoint);
@@ -262,12 +286,13 @@ impl Explainer<'_> {
         Some(suggestion)
     }
 
-    /// The active keywords, then earlier suggestions up to `grade`, then `terms`.
-    fn words_with<'t>(&self, site: &TrialSite, terms: &'t [Term], grade: Grade) -> Cow<'t, [Term]> {
-        let in_force = site.context.resolved().equalities();
+    /// The active keywords, then earlier suggestions up to `grade`, then `terms`. `None` if that is no valid rule,
+    /// because it has keywords for both lists and scalars.
+    fn words_with<'t>(&self, site: &TrialSite, terms: &'t [Term], grade: Grade) -> Option<Cow<'t, [Term]>> {
+        let in_force = site.in_force.map_or(&[][..], |rule| &rule.equalities);
         let mut suggested = self.accepted.words(site.number, grade).peekable();
         if in_force.is_empty() && suggested.peek().is_none() {
-            return Cow::Borrowed(terms);
+            return Some(Cow::Borrowed(terms));
         }
         let mut words = in_force.to_vec();
         for term in suggested.chain(terms) {
@@ -275,7 +300,18 @@ impl Explainer<'_> {
                 words.push(term.clone());
             }
         }
-        Cow::Owned(words)
+        if !words.iter().any(Term::is_of_lists) {
+            return Some(Cow::Owned(words));
+        }
+
+        // Drop the scalar keywords of a wildcard or a fallback. The user's rule for this very pattern keeps its
+        // own, because a suggestion is merged into it.
+        let is_merged =
+            site.in_force.is_some_and(|rule| rule.pattern == site.pattern && rule.source.is_none());
+        if !is_merged {
+            words.retain(|term| !(term.is_of_scalars() && in_force.contains(term)));
+        }
+        (!words.iter().any(Term::is_of_scalars)).then_some(Cow::Owned(words))
     }
 
     /// Compares a site again with extra keywords. `None` if they neither resolve the difference nor narrow it down
@@ -285,7 +321,7 @@ impl Explainer<'_> {
         site: &TrialSite,
         TriedWords { terms, grade, .. }: TriedWords<'t>,
     ) -> Option<Trial<'t>> {
-        let words = self.words_with(site, terms, grade);
+        let words = self.words_with(site, terms, grade)?;
         if terms.iter().any(|term| matches!(term.word, Word::Scope(_))) {
             // A scope keyword covers values that the cloud API adds or never returns, so it needs no new
             // comparison. It does not apply if New itself comes from the service.
