@@ -191,14 +191,38 @@ Only `secret` also matches without the quotes, within these limits:
 ## Precedence
 
 Each keyword belongs to one of four families: cost, scope, flags and equality. The most specific pattern wins separately
-in each family, so a nested `keyed(name)` does not cancel `immutable` on its parent. Nothing cancels `secret`.
+in each family, so a nested `keyed(name)` does not cancel `immutable` on its parent. A longer pattern is more specific.
+Between equally long ones, a name precedes a wildcard, and a type precedes `*`. Nothing cancels `secret`.
 In a three-way comparison (`remote`), a parent's `immutable` or `ignore` applies despite more specific rules.
 
 `{"*": {"*": "ignore", "name": "immutable"}}` ignores `name` too. To compare only that key, give it a scope of its own:
 `["optional", "immutable"]`.
 
-Cost, scope and flag keywords also apply to nested properties. Normalizers apply only at their own path and run from left
-to right. A suggested rule has no effect until you add it to the rule set.
+Cost, scope and flag keywords also apply to nested properties. Normalizers apply only at their own path. A suggested rule has
+no effect until you add it to the rule set.
+
+## Combining rules
+
+Values that are equal under a keyword are equal wherever that keyword applies, and can stand for each other. Normalizers run
+from left to right.
+
+- **A default passes through the normalizers before it.** Under `["duration", "default(\"1h\")"]`, a missing key equals `"60m"`.
+  After a decoder such as `base64`, the argument is the decoded text. A relation such as `version-prefix` sees only a default
+  that precedes it.
+- **Under `one-or-many`, a single value is the list's only element,** so the rules for `a[*]` apply even if neither side is a
+  list. For a single object, `a.kind` takes precedence over `a[*].kind`, `a.*` names its keys, and a scope on `a` treats it as
+  an object.
+- **Setting or removing a block or element costs its own change, plus that of adding or removing each member.** So an
+  `immutable` member forces replacement, unless its own scope or default makes that no change. `allow-extra` excuses no member,
+  nor does an inherited `computed`, `backend-default` or `write-only`.
+- **The keys of a `keyed` list are compared under their own rules.** With `default("TCP")`, an omitted protocol matches `"TCP"`.
+  Above 200 elements that match only in that way, position decides.
+- **With `null-is-missing` in the same rule, a null key counts as omitted** for `computed`, `backend-default` and `write-only`.
+  With `empty-is-missing`, so does `""`.
+- **An unknown block is assumed to change the values that the old one holds.** It can still add an immutable key, so pass
+  `unknown()` for the smallest value that you can, and decide again once it is known.
+- **A secret inside a value turns off a keyword that reads the whole value,** such as `iam-policy` or `ref`. Selectors do not
+  match a secret.
 
 ## Arguments
 

@@ -181,8 +181,10 @@ pub const CATALOGUE: &[CatalogueEntry] = &[
         "A new name creates a new resource, which is a replacement.",
     ]),
     cost(Cost::IncreaseOnly, "increase-only", Arguments::Nothing, [
-        "An increase updates the resource in place. A decrease forces replacement.",
-        "The value can grow but never shrink, such as a partition count or disk size.",
+        "An increase updates the resource in place. A decrease forces replacement. Setting the value counts as \
+         an increase, and removing it forces replacement.",
+        "The value can grow but never shrink, such as a partition count or disk size. Strings of digits are \
+         read as decimals, so for a version, add `version-prefix` or `semver`.",
         "The value is neither a number nor normalized as a size, time or version. Any change then forces replacement and produces a diagnostic.",
     ]),
     cost(Cost::DecreaseOnly, "decrease-only", Arguments::Nothing, [
@@ -237,12 +239,14 @@ pub const CATALOGUE: &[CatalogueEntry] = &[
         "Drift should be detected and corrected.",
     ]),
     scope(Scope::AllowExtra, "allow-extra", Arguments::Nothing, [
-        "Ignores keys that appear only in the old value, including in nested maps.",
+        "Ignores keys that appear only in the old value, including in nested maps. It needs the map on \
+         both sides: if the configuration may omit it, pass `{}`.",
         "The cloud API adds its own keys, and you never remove a key from the configuration.",
         "You remove a key from the configuration. The removal would go unnoticed.",
     ]),
     scope(Scope::IgnoreKeys, "ignore-keys", Arguments::Texts, [
-        "Ignores matching keys that appear only in the old value.",
+        "Ignores matching keys that appear only in the old value. Like `allow-extra`, it needs the map on both \
+         sides.",
         "Only the cloud API writes these keys, such as system tags.",
         "The configuration also sets matching keys. Removing one would go unnoticed.",
     ]),
@@ -334,14 +338,15 @@ pub const CATALOGUE: &[CatalogueEntry] = &[
         "Terraform provider for Google Cloud, EmptyOrUnsetBlockDiffSuppress",
     ], [("[{\"enabled\":false,\"name\":\"\"}]", "[]"), ("[{\"enabled\":true}]", "[]")]),
     equality(EqualityWord::Set, Cause::Order, plain("set"), [
-        "Ignores list order. Duplicate elements still count.",
+        "Ignores list order. Duplicate elements still count. Edited elements are paired by position.",
         "The cloud API stores a set or documents that order does not matter.",
-        "Order matters, as in commands, priorities and first-match rules.",
+        "Order matters, as in commands, priorities and first-match rules. If elements have their own costs, use \
+         `keyed`.",
         "Terraform plugin SDK, TypeSet",
     ], [("[\"a\",\"b\"]", "[\"b\",\"a\"]"), ("[\"a\",\"a\",\"b\"]", "[\"a\",\"b\",\"b\"]")]),
     equality(EqualityWord::Keyed, Cause::KeyedOrder, ("keyed", Arguments::Names, "keyed(name)"), [
         "Matches list elements by the given keys instead of by position. Each element needs at least one of \
-         the keys.",
+         the keys. An element in a removed one's place costs as an edit, even if a rule ignores the removal.",
         "These keys identify each element, and order does not matter.",
         "Elements can share a key. The list is then compared by position, with a diagnostic.",
         "Databricks bundles, keyed slices",
@@ -613,7 +618,8 @@ pub const CATALOGUE: &[CatalogueEntry] = &[
     equality(EqualityWord::Semver, Cause::Identity, plain("semver"), [
         "Compares semantic versions, ignoring a `v` prefix, omitted zero components and build metadata.",
         "The value is a semantic version.",
-        "The value is a repository tag or a range, where 1.2 means the latest 1.2.x.",
+        "The value is a repository tag or a range, where 1.2 means the latest 1.2.x. Or a number has a leading \
+         zero, as in `22.04`: use `version-prefix`.",
         "Semantic Versioning 2.0.0",
     ], [("\"v1.2\"", "\"1.2.0+build.7\""), ("\"1.2.3-rc1\"", "\"1.2.3\"")]),
     equality(EqualityWord::EnumAlias, Cause::Identity, ("enum-alias", Arguments::OneOf(&["ip-protocol", "bigquery-type"]), "enum-alias(ip-protocol)"), [
@@ -660,8 +666,11 @@ pub const CATALOGUE: &[CatalogueEntry] = &[
          "\"https://www.googleapis.com/compute/beta/projects/p/global/networks/n\""),
         ("\"projects/p/global/networks/n\"", "\"projects/q/global/networks/n\"")]),
     equality(EqualityWord::VersionPrefix, Cause::Identity, plain("version-prefix"), [
-        "Treats the versions as equal if the new one matches the leading components of the old one.",
-        "The configuration sets a major or minor version, and the cloud API chooses the rest.",
+        "Treats the versions as equal if the new one matches the leading components of the old one. Beside \
+         `semver`, write `version-prefix` first.",
+        "The configuration sets a major or minor version, and the cloud API chooses the rest. If the service \
+         upgrades by itself, configure only the prefix: under `increase-only`, an older full version is a \
+         decrease, and forces replacement.",
         "You intend to downgrade to the first release of that version.",
         "AWS RDS, automatic minor version upgrades",
     ], [("\"8.0.35\"", "\"8.0\""), ("\"18.0.1\"", "\"1\"")]),
