@@ -177,7 +177,8 @@ codes! {
     RuleMisspelled "rule-misspelled" Warning;
     /// An object lacks the key that its `ref` rule reads.
     RefKeyMissing "ref-key-missing" Warning;
-    /// A class instance may hide state behind `toJSON` or a getter. The JavaScript encoder raises it.
+    /// A class instance may hide state behind `toJSON` or a getter. The JavaScript encoder raises it. It is an
+    /// error if a value that may count was skipped.
     HiddenState "hidden-state" Warning;
     /// No type was given, so the rule set's only type is used.
     TypeAssumed "type-assumed" Note;
