@@ -3,7 +3,7 @@
 //! | Pasted | Read as |
 //! |---|---|
 //! | `"size": 20,` | `{"size": 20}` |
-//! | `{"a": 1 ... }` | `{"a": 1, ...}`, and likewise an indented `...` in YAML |
+//! | `{"a": 1 ... }` | `{"a": 1, ...}`, and likewise a line of `...` inside a YAML document |
 //! | `{\"a\":1}` | `{"a":1}` |
 //! | `"{\"a\":1}"`, against an object | `{"a":1}` |
 //!
@@ -12,14 +12,15 @@
 use super::omissions::{has_dots, mark_omitted};
 use super::pair::{Excerpt, ExcerptPair, edited_source, note};
 use super::secrets::paths_in_partial;
+use super::yaml_dots::{gap_edits, indented_edits};
 use crate::read::parsing::literal::tokens;
-use crate::read::parsing::{self, is_yaml};
-use crate::read::tools::common::edit::{TextEdit, lines};
+use crate::read::parsing::{self, ELLIPSIS_KEY, is_yaml};
+use crate::read::tools::common::edit::TextEdit;
 use crate::schema::Input;
 use json_diff::diagnostic::Code;
-use json_diff::json::{self, Document, Limits, NodeKind, ParseFailure, Source};
+use json_diff::json::{Document, Limits, NodeKind, ParseFailure, Source};
 use resource_diff::syntax::cursor::Cursor;
-use std::ops::Range;
+use std::collections::BTreeSet;
 
 const WITHOUT_BRACES: &str = "read as members of an object, which may have others";
 const ABBREVIATED: &str = "`...` stands for omitted parts, which are not compared";
@@ -62,8 +63,7 @@ pub fn read_pasted(
 
 fn repair(result: ReadResult, limits: Limits) -> Result<Repaired, ParseFailure> {
     let failure = match result {
-        Ok(document) if has_dots(&document) => return Ok((document, Some(ABBREVIATED))),
-        Ok(document) => return Ok(unfold_dots(document, limits)),
+        Ok(document) => return Ok(reread_dots(document, limits)),
         Err(failure) => failure,
     };
 
@@ -75,14 +75,36 @@ fn repair(result: ReadResult, limits: Limits) -> Result<Repaired, ParseFailure> 
     repaired.map(|(document, note)| (document, Some(note))).ok_or(failure)
 }
 
-/// YAML joins a line of `...` to the scalar above it, if the dots are indented further.
-fn unfold_dots(document: Document, limits: Limits) -> Repaired {
-    let Some(input) = document.source().original().map(without_fence) else { return (document, None) };
-    if !is_yaml(input.text()) || yaml_ellipses(input.text()).is_empty() {
-        return (document, None);
-    }
+/// Reads YAML again if the parser has misread a line of `...`. It ends the document at unindented dots, and
+/// joins indented ones to the scalar above. If that cannot be repaired, the document only gets the note.
+fn reread_dots(document: Document, limits: Limits) -> Repaired {
+    let note = has_dots(&document).then_some(ABBREVIATED);
+    let Some(input) = document.source().original().map(without_fence) else { return (document, note) };
 
-    (read_abbreviated(&input, limits).unwrap_or(document), Some(ABBREVIATED))
+    let text = input.text();
+    let gaps = gap_edits(text);
+    let reread = if !gaps.is_empty() {
+        read_joined(&edited_source(&input, &gaps), limits)
+    } else if note.is_none() && is_yaml(text) && !indented_edits(text).is_empty() {
+        read_abbreviated(&input, limits)
+    } else {
+        return (document, note);
+    };
+    (reread.unwrap_or(document), Some(ABBREVIATED))
+}
+
+/// Reads YAML whose gaps are closed. Fails if an object then has a key twice: a gap may hide the start of
+/// another object, and the later value would hide a change of the earlier one.
+fn read_joined(source: &Source, limits: Limits) -> Option<Document> {
+    let document = read_abbreviated(source, limits)?;
+    let repeats_key =
+        document.descendants(document.root()).any(|node| has_duplicate_key(Cursor::at(&document, node)));
+    (!repeats_key).then_some(document)
+}
+
+fn has_duplicate_key(object: Cursor) -> bool {
+    let mut keys = BTreeSet::new();
+    object.members().any(|(key, _)| key != ELLIPSIS_KEY && !keys.insert(key))
 }
 
 fn repair_text(source: &Source, limits: Limits) -> Option<(Document, &'static str)> {
@@ -91,8 +113,10 @@ fn repair_text(source: &Source, limits: Limits) -> Option<(Document, &'static st
     if content.trim_start_matches("\\n").trim_start().starts_with("\\\"") {
         return Some((read_object(&edited_source(source, &unescaping(text, 0)), limits)?, ESCAPED));
     }
-    if let Some(edit) = leading_dots(text) {
-        return Some((read_abbreviated(&edited_source(source, &[edit]), limits)?, ABBREVIATED));
+
+    let gaps = gap_edits(text);
+    if !gaps.is_empty() {
+        return Some((read_joined(&edited_source(source, &gaps), limits)?, ABBREVIATED));
     }
     if let Some(braces) = missing_braces(text) {
         return Some((read_abbreviated(&edited_source(source, &braces), limits)?, WITHOUT_BRACES));
@@ -103,19 +127,6 @@ fn repair_text(source: &Source, limits: Limits) -> Option<(Document, &'static st
         return None;
     }
     Some((read_object(&edited_source(source, &edits), limits)?, ABBREVIATED))
-}
-
-/// Before any YAML, a line of `...` stands for omitted members or elements. Returns the edit that makes it one.
-fn leading_dots(text: &str) -> Option<(Range<usize>, String)> {
-    let (first, rest) = text.trim_start().split_once('\n')?;
-    if tokens::ellipsis_length(first) != Some(first.trim_end().len()) || !is_yaml(rest) {
-        return None;
-    }
-
-    let next = rest.lines().find(|line| !line.trim().is_empty())?;
-    let (indentation, content) = next.split_at(next.len() - next.trim_start().len());
-    let opening = if content.starts_with("- ") { "- " } else { "\"...\": " };
-    Some((0..text.len() - text.trim_start().len(), format!("{indentation}{opening}")))
 }
 
 fn without_fence(source: &Source) -> Source {
@@ -131,7 +142,7 @@ pub fn read_abbreviated(source: &Source, limits: Limits) -> Option<Document> {
 }
 
 fn ellipsis_edits(text: &str) -> Vec<TextEdit> {
-    if is_yaml(text) { yaml_ellipses(text) } else { missing_commas(text) }
+    if is_yaml(text) { indented_edits(text) } else { missing_commas(text) }
 }
 
 fn read_object(source: &Source, limits: Limits) -> Option<Document> {
@@ -220,67 +231,4 @@ fn missing_commas(text: &str) -> Vec<TextEdit> {
         }
     }
     edits
-}
-
-/// Turns each indented line of `...` into a member or an element, like the line before it at that indentation.
-/// Dots that are indented below a scalar become its sibling.
-fn yaml_ellipses(text: &str) -> Vec<TextEdit> {
-    if !json::contains(text, "...") && !json::contains(text, "…") {
-        return Vec::new();
-    }
-
-    let mut edits = Vec::new();
-    let mut block_scalar_indent = None;
-    let mut scalar_indent = None;
-    let mut open_lists: Vec<usize> = Vec::new();
-
-    for (offset, line) in lines(text).filter(|(_, line)| !line.trim().is_empty()) {
-        let (indent, content) = (line.len() - line.trim_start().len(), line.trim());
-        if block_scalar_indent.is_some_and(|outer| indent > outer) {
-            continue;
-        }
-
-        if indent > 0 && tokens::ellipsis_length(content) == Some(content.len()) {
-            let column = indent.min(scalar_indent.unwrap_or(indent));
-            let is_element = open_lists.binary_search(&column).is_ok();
-            let start = offset + line.floor_char_boundary(column);
-            edits.push((start..offset + indent, if is_element { "- " } else { "\"...\": " }));
-            continue;
-        }
-
-        while open_lists.pop_if(|list| *list >= indent).is_some() {}
-        if content.starts_with("- ") {
-            open_lists.push(indent);
-        }
-        block_scalar_indent = block_scalar_owner(line);
-        scalar_indent = scalar_owner(line);
-    }
-    edits
-}
-
-/// If a line has a value of its own, the column of its key or dash.
-fn scalar_owner(line: &str) -> Option<usize> {
-    let code = without_comment(line);
-    let content = code.trim_start_matches([' ', '-']);
-    if content.is_empty() || content.starts_with('#') || content.ends_with(':') {
-        return None;
-    }
-
-    let column = code.len() - content.len();
-    if content.contains(": ") { Some(column) } else { code[..column].rfind('-') }
-}
-
-/// If a line opens a block scalar, the column of its key or dash.
-fn block_scalar_owner(line: &str) -> Option<usize> {
-    let (before, indicator) = without_comment(line).rsplit_once(' ')?;
-    if !indicator.starts_with(['|', '>']) {
-        return None;
-    }
-
-    let key = before.trim_start_matches([' ', '-']);
-    if key.is_empty() { before.rfind('-') } else { Some(before.len() - key.len()) }
-}
-
-fn without_comment(line: &str) -> &str {
-    line.split_once(" #").map_or(line, |(code, _)| code).trim_end()
 }

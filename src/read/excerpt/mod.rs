@@ -11,6 +11,7 @@ mod loose;
 mod omissions;
 mod pair;
 mod secrets;
+mod yaml_dots;
 
 pub use header::{DiffSource, KubernetesName, LineDiffHeader};
 pub use line_diff::{only_reorders, outranks_plan_fragment, outside_hunks};

@@ -124,8 +124,50 @@ describe("dots", () => {
     ["size: 1\n  ...\n", "undecided"],
     ["zones:\n- a\n  ...\n", "undecided"],
     ["script: | # prints dots\n  a\n  ...\n", "passed"],
+    ["spec:\n  size: 1\n...\n  zone: a\n", "undecided"],
+    ["size: 1\n...\nzone: a\n", "undecided"],
+    ["script: |\n  a\n...\n  b\n", "undecided"],
+    ["size: 1\n  ... # omitted\n", "undecided"],
+    ["size: 1\n...\nzone: a\n...\nsize: 2\n", "undecided"],
+    ["zone: a\n...\n    hidden: parent\n", "undecided"],
+    ["size: 1\n...\n", "passed"],
+    ["size: 1\n... # end\n  # comment\n", "passed"],
+    ["size: 1\n...\n# comment\n---\nzone: a\n", "passed"],
+    ["size: 1\n...\n%YAML 1.2\n---\nzone: a\n", "passed"],
+    ["size: 1\n...\nsize: 2\n", "passed"],
   ])("in %j leave a gate %s", (text, result) => {
     expect(gate(comparePasted(text, text, {}), { failOn: ["delete"] }).result).toBe(result);
+  });
+
+  test.each([
+    ["spec:\n  zone: a\n...\n  size: N\nstatus: up\n", "spec.size"],
+    ["kind: Disk\n... # omitted\n...\nspec:\n  size: N\n", "spec.size"],
+    ["spec:\r\n  zone: a\r\n...\r\n  size: N\r\n", "spec.size"],
+    ["spec:\r  zone: a\r...\r  size: N\r", "spec.size"],
+    ["spec:\n  zone: ...\n...\n  size: N\n", "spec.size"],
+    ["spec:\n  zone: a\n...\n  tier: b\n…\n# comment\n  size: N\n", "spec.size"],
+    ["# values.yaml\n...\n  # comment\nsize: N\n", "size"],
+    ["disks:\n...\n- size: N\n", "disks[1].size"],
+    ["script: |\n  a\n...\n  # N\nzone: a\n", "script"],
+    ["size: N\n...\nzone: a\nsize: 0\n", "[0].size"],
+    ["disk:\n  size: N\n...\n  size: 0\n", "[0].disk.size"],
+  ])("in the first column of %j leave a change at %s", (text, path) => {
+    const report = comparePasted(text.replace("N", "1"), text.replace("N", "2"), {});
+    expect(report.findings.filter((each) => each.class === "real").map((each) => each.path)).toEqual([path]);
+  });
+
+  test("in the first column stand for the whole value of the key above, which is not null", () => {
+    const { findings } = comparePasted("zones:\n- a\nsize: 1\n", "zones: # all\n...\nsize: 1\n", {});
+    expect(findings).toMatchObject([{ path: "zones", class: "unknown" }]);
+  });
+
+  test.each([
+    "kind: Secret\n...\ndata:\n  url: VALUE\n",
+    "kind: Secret\ndata:\n  a: b\n...\n  url: VALUE\n",
+    "kind: ConfigMap\n---\nkind: Secret\nstringData:\n...\n  url: VALUE\n",
+  ])("in the first column of %j reveal no secret", (shape) => {
+    const report = comparePasted(shape.replace("VALUE", "canary a"), shape.replace("VALUE", "canary b"), {});
+    expect(printsCanary(report)).toBe(false);
   });
 
   test("stand for values that get no rule, and are no part of the scalar above", () => {

@@ -69,6 +69,10 @@ const VIEWS: Record<string, View> = {
   "an Ansible result": { seeds: 35, present: asAnsibleResult },
   "members without braces": { seeds: 35, present: asPasted((json) => json.slice(1, -1)) },
   "documents with dots": { seeds: 35, present: asPasted((json) => `${json.slice(0, -1)} ... }`) },
+  "YAML with unindented dots": {
+    seeds: 35,
+    present: asPasted((json) => WRITERS.yaml(JSON.parse(json)).replace("\n", "\n...\n")),
+  },
   "escaped JSON": { seeds: 35, present: asPasted((json) => JSON.stringify(json).slice(1, -1)) },
   "a wrapped document": { seeds: 300, present: asWrapped },
   "wrapped plan text": {
