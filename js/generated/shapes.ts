@@ -69,7 +69,7 @@ export const SHAPES = {
   OpenKey: { pattern: "string", paths: "Array<string>", rule: "Array<string>", forcesReplace: "boolean" },
   OpenKeys: { keys: "Array<OpenKey>", expected: "Prediction", normalized: "Prediction", mayLoseData: "boolean" },
   Outcome: { action: "Action", atLeast: "Action", certainty: "Certainty", replaces: "Array<string>" },
-  PairEdit: { path: "string", kind: "PairEditKind", when: "FixWhen", forcesReplace: "boolean", type: "ValueType | null", value: "string | null", inner: "Array<PairEdit> | undefined", undoes: "Array<number> | undefined" },
+  PairEdit: { path: "string", kind: "PairEditKind", when: "FixWhen", forcesReplace: "boolean", type: "ValueType | null", value: "string | null", member: "string | undefined", inner: "Array<PairEdit> | undefined", undoes: "Array<number> | undefined" },
   PairEditKind: "enum",
   PairFix: { edits: "Array<PairEdit>", unavoidable: "Array<string>", remaining: "Array<string>", traps: "Array<KnownTrap> | undefined", loses: "string | undefined", action: "Action" },
   PairTool: "enum",

@@ -341,7 +341,7 @@ redact_fields! {
     Link: from property kind;
     MovedElement: from to matched_by;
     Outcome: action at_least certainty replaces;
-    PairEdit: path kind when forces_replace r#type value inner undoes;
+    PairEdit: path kind when forces_replace r#type value member inner undoes;
     PairFix: edits unavoidable remaining action traps loses;
     KnownTrap: path reason remedy;
     PlanCause: kind sources probable path old new forces affects creates reads pending inserted shifted;

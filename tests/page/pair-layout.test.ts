@@ -141,7 +141,7 @@ test("the members of a shared wrapper are the top-level rows, and rules keep the
 test("edits that leave the replacement in place get no workaround and no button", async () => {
   await shown.compare(
     '{"network": "vpc-main", "groups": ["web", "ssh"]}',
-    '{"network": {"id": "vpc-main", "cidr": "10.0.0.0/16"}, "groups": ["ssh", "web"]}',
+    '{"network": {"id": "vpc-main", "cidr": "{{resolve:ssm:cidr}}"}, "groups": ["ssh", "web"]}',
     '{"*": {"network": ["ref", "immutable"], "groups": "set"}}',
   );
 

@@ -78,12 +78,13 @@ function undoKind({ kind, cause, old }: DiffRow): PairEdit["kind"] {
   return cause === "type" ? "convert" : "restore";
 }
 
-function editText({ path, kind, type, value, inner, row }: PrintedEdit): RichText {
+function editText({ path, kind, type, value, member, inner, row }: PrintedEdit): RichText {
   const key = keyText(path);
   if (row?.moves) return rich`Restore the order of ${key}`;
   if (row?.kind === "delete") return rich`Add ${key} again`;
   if (kind === "remove") return rich`Remove ${key}`;
   if (kind === "restore-secret") return rich`Copy ${key} from Old by hand: it is sensitive`;
+  if (kind === "pass-id") return rich`In ${key}, pass the object's ${member ? code(member) : "ID"}`;
   if (inner) return rich`Copy the rest of ${key} from Old: it differs too`;
 
   const text = value?.replace(/\s*\n\s*/g, " ");

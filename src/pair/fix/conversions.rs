@@ -238,6 +238,7 @@ impl Replacement<'_> {
             forces_replace: forces && (self.is_document() || row.forces_as_written()),
             r#type: row.old.as_ref().map(|old| old.r#type),
             value: row.old.as_ref().and_then(|old| quotable(old.text.as_deref()?, is_masked)),
+            member: None,
             inner: None,
             undoes: None,
         };

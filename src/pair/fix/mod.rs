@@ -12,6 +12,10 @@
 //! ```
 //!
 //! With both edits, the replacement becomes an update.
+//!
+//! Withholding an edit changes other advice, in `js/view/pair/`. A forcing value without an edit is listed in
+//! `unavoidable`, and the report says to migrate, unless normalizing or a known issue covers it. Any other
+//! value without an edit is part of the provider's fix only if it is a reference or has a suggested rule.
 
 mod conversions;
 mod corrected;
@@ -305,6 +309,7 @@ fn conversion(differences: &PairDifferences, wrong: &Mistyped) -> Option<Documen
         forces_replace: false,
         r#type: Some(wrong.wanted),
         value: if is_shown { wrong.converted.clone() } else { None },
+        member: None,
         inner: None,
         undoes: None,
     };

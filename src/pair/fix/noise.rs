@@ -63,8 +63,9 @@ fn is_accidental_conversion(
     }
 
     // Do not call it an accident if Old may be the service's form, such as an ID expanded to an object or a
-    // joined list. New should not send that form.
-    let is_expanded = difference.assessed.cause == Cause::Reference && types[0] == ValueType::Map;
+    // joined list. New should not send that form. An object in New may set more than its ID, so it is no
+    // accident either.
+    let is_expanded = difference.assessed.cause == Cause::Reference;
     let has_container = types.iter().any(|each| matches!(each, ValueType::List | ValueType::Map));
     if is_expanded || (has_container && difference.assessed.suggested.is_none()) {
         return false;

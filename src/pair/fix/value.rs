@@ -9,7 +9,7 @@ use crate::pair::conclusion::{
 use crate::providers::stored_digest::holds_stored_digest;
 use crate::read::excerpt::Excerpt;
 use crate::read::objects::StreamPart;
-use crate::resource::is_masked_by_service;
+use crate::resource::{is_masked_by_service, referenced_member};
 use crate::schema::{
     Action, Cause, ChangeKind, Classification, DiffRow, FixWhen, PairEdit, PairEditKind, ValueType,
 };
@@ -18,7 +18,7 @@ use json_diff::json::quoted;
 use json_diff::path::Path;
 use json_diff::pulumi_value;
 use resource_diff::decide::SiteContext;
-use resource_diff::rules::Scope;
+use resource_diff::rules::{Scope, Term};
 use resource_diff::syntax::cursor::Cursor;
 use resource_diff::syntax::yaml::is_alias;
 
@@ -205,16 +205,23 @@ impl EditedValue<'_, '_> {
 
     /// Whether restoring the old value would put a literal in the place of a reference.
     fn would_replace_reference(&self) -> bool {
-        let gains_one = |part: &&PairDifference| {
-            let Some(context) = part.context else { return false };
-            let is_resource_object = part.assessed.cause == Cause::Reference
-                && context.new.is_some_and(|new| Cursor::at(context.documents.new, new).is_map());
-            is_resource_object || gains_reference(&context)
-        };
+        let gains_one = |part: &&PairDifference| part.context.as_ref().is_some_and(gains_reference);
         let restores_value =
             |part: &&PairDifference| part.context.is_some_and(|context| context.old.is_some());
 
         self.parts.iter().any(gains_one) && self.parts.iter().any(restores_value)
+    }
+
+    /// If New has an object where Old has its ID, the key of that ID. A `ref` rule decides which key it is.
+    fn id_key(&self) -> Option<String> {
+        let [Some(old), Some(new)] = self.context.sides() else { return None };
+        let (key, id) = match self.context.resolved().equalities().iter().find_map(Term::reference_key) {
+            Some(key) => (key.to_owned(), new.get(key)?),
+            None => referenced_member(new, old)?,
+        };
+
+        // An ID that has another type or spelling would still differ, so it is no such key.
+        (id.kind() == old.kind() && id.written()? == old.written()?).then_some(key)
     }
 
     /// An excerpt may show only a part of a list, an object or a multi-line string, and not the value of an alias.
@@ -241,6 +248,11 @@ impl EditedValue<'_, '_> {
         if self.context.old.is_some_and(|old| is_masked_by_service(self.context.documents.old, old)) {
             return false;
         }
+
+        // Passing the ID selects the same object as before, so it is safe even in a security setting.
+        if self.id_key().is_some() {
+            return true;
+        }
         self.parts.iter().all(|part| {
             let is_valid = !differences.mistyped_in_old.contains(&part.assessed.path);
             let is_safe_edit = part.assessed.class == Classification::Different && !part.is_risky && is_valid;
@@ -263,6 +275,7 @@ impl EditedValue<'_, '_> {
         let old = if self.is_blank_computed() { None } else { old };
         let json = old.map(|old| documents.old.raw(old));
         let is_masked = self.is_masked(differences);
+        let id_key = if is_masked { None } else { self.id_key() };
 
         let is_conversion = json
             .zip(new.map(|new| documents.new.raw(new)))
@@ -272,6 +285,7 @@ impl EditedValue<'_, '_> {
             // If only the quotes differ, convert even a secret: that copies nothing from Old.
             Some(_) if is_conversion => PairEditKind::Convert,
             Some(_) if is_masked => PairEditKind::RestoreSecret,
+            Some(_) if id_key.is_some() => PairEditKind::PassId,
             Some(_) => PairEditKind::Restore,
         };
 
@@ -282,6 +296,7 @@ impl EditedValue<'_, '_> {
             forces_replace: self.forces(),
             r#type: old.map(|old| pulumi_value::type_of(documents.old, old)),
             value: json.and_then(|json| quotable(json, is_masked)),
+            member: id_key.filter(|key| key != "id"),
             inner: None,
             undoes: None,
         };

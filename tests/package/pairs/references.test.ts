@@ -1,7 +1,8 @@
 // A scalar against a list or an object is a real change, unless the values show that it may be another form.
 
-import { expect, test } from "vitest";
-import { compare, toRules } from "whyreplace";
+import { describe, expect, test } from "vitest";
+import { compare, toRules, toText } from "whyreplace";
+import { facts } from "whyreplace/provider-facts";
 
 const compared = (old: unknown, now: unknown, options = {}) =>
   compare({ target: old }, { target: now }, options);
@@ -71,4 +72,78 @@ test.each<[object, object[], string[] | undefined]>([
   [{ name: { value: "a" } }, [{ name: "name", value: "a" }], undefined],
 ])("%j against %j gets the rule %j", (old, now, rule) => {
   expect(compared(old, now).findings[0]?.suggestion?.rule).toEqual(rule);
+});
+
+describe("an object in the place of its ID", () => {
+  const old = { image: "u22", network: "main", subnets: ["a"] };
+  const now = { image: "u22", network: { id: "main" }, subnets: [{ id: "a" }] };
+
+  test("is told to pass the ID, and not to migrate or to write a literal", () => {
+    const report = compare(
+      old,
+      { ...now, image: "u24" },
+      { rules: { "*": { image: "immutable", network: "immutable" } } },
+    );
+
+    expect(report.conclusion.fix).toMatchObject({ unavoidable: [], remaining: ["subnets[0]"] });
+    expect(report.conclusion.fix?.edits).toMatchObject([
+      { path: "image", kind: "restore" },
+      { path: "network", kind: "pass-id", when: "if-unintended" },
+    ]);
+    expect(toText(report)).toContain("In network, pass the object's ID");
+    expect(toText(report)).not.toMatch(/migrate|Set network/);
+  });
+
+  test("is part of the fix under a rule, even if it forces nothing", () => {
+    const report = compare(old, now, {
+      rules: { "*": { network: ["immutable", "ref"], "subnets[*]": "ref" } },
+    });
+
+    expect(toText(report)).toContain("Your rules already normalize network and subnets");
+    expect(JSON.parse(report.correctedNew() ?? "")).toEqual(old);
+  });
+
+  test.each<[unknown, object, string[], string, string | undefined]>([
+    ["a", { name: "a", id: "a" }, [], "pass-id", undefined],
+    ["arn:1", { id: "r-1", arn: "arn:1" }, [], "pass-id", "arn"],
+    [41, { rack_id: 41 }, [], "pass-id", "rack_id"],
+    ["a", { id: "a", name: "a" }, ["ref(name)"], "pass-id", "name"],
+    ["a", { id: "b", name: "a" }, ["ref"], "restore", undefined],
+    ["41", { id: 41 }, ["ref", "integer"], "restore", undefined],
+    [{ id: "a" }, { id: "a", size: 2 }, ["ref"], "restore", undefined],
+    ["a", { id: "b", login: "a" }, ["secret"], "restore-secret", undefined],
+  ])("from %j to %j under %j, the edit is %s, of the member %s", (before, after, rule, kind, member) => {
+    const { fix } = compared(before, after, {
+      rules: { "*": { target: ["immutable", ...rule] } },
+    }).conclusion;
+    expect(fix?.edits.map((edit) => [edit.kind, edit.member])).toEqual([[kind, member]]);
+  });
+
+  test("is told to pass another member by its name, also in a security setting", () => {
+    const [before, after] = [{ kms_key_id: "arn:1" }, { kms_key_id: { id: "k-1", arn: "arn:1" } }];
+    const report = compare(before, after, { type: "aws_db_instance", facts });
+
+    expect(report.conclusion.fix?.unavoidable).toEqual([]);
+    expect(toText(report)).toContain("In kms_key_id, pass the object's arn");
+  });
+
+  test("is part of the fix even if it has no edit", () => {
+    const report = compare(
+      old,
+      { ...now, subnets: [{ id: "a", arn: "{{resolve:ssm:arn}}" }] },
+      { rules: { "*": { network: ["immutable", "ref"], "subnets[*]": "ref" } } },
+    );
+
+    expect(report.conclusion.fix?.remaining).toEqual(["subnets[0]"]);
+    expect(toText(report)).toContain("Your rules already normalize network and subnets");
+  });
+
+  test("is kept if it holds a dynamic reference", () => {
+    const report = compare(
+      old,
+      { ...old, network: { id: "main", arn: "{{resolve:ssm:arn}}" } },
+      { rules: { "*": { network: "immutable" } } },
+    );
+    expect(report.correctedNew()).toBeNull();
+  });
 });

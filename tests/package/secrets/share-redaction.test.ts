@@ -215,3 +215,12 @@ test("spellings lose their source ranges", () => {
   });
   expect(typesOnly(report)).not.toHaveProperty("spellings");
 });
+
+test("a link does not name the member to pass, which is part of a value", () => {
+  const report = compared('{"role": "a"}', '{"role": {"canary": "a"}}', {
+    rules: { "*": { role: "immutable" } },
+  });
+
+  expect(report.conclusion?.fix?.edits).toMatchObject([{ kind: "pass-id", member: "canary" }]);
+  expect(JSON.stringify(typesOnly(report))).not.toContain("canary");
+});

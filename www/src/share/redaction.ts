@@ -300,10 +300,10 @@ function bareConclusion(conclusion: Conclusion, path: (path: string) => string):
   const { tool, expected, normalized, withRules, reasons, fix, inferred, candidates, open, reading } =
     conclusion;
   const bare = (prediction: Prediction) => ({ ...prediction, paths: prediction.paths.map(path) });
-  // Drop the edits inside a string, because their keys are part of its value.
-  const bareEdit = ({ inner, ...edit }: PairEdit): PairEdit => ({
+  // Drop the edits inside a string and the member to pass, because their keys are part of a value.
+  const bareEdit = ({ inner, member, ...edit }: PairEdit): PairEdit => ({
     ...edit,
-    kind: inner && edit.kind === "convert" ? "restore" : edit.kind,
+    kind: member || (inner && edit.kind === "convert") ? "restore" : edit.kind,
     path: path(edit.path),
     value: null,
   });

@@ -21,6 +21,21 @@ pub fn reference_words(context: &SiteContext) -> Option<ReferenceWords> {
     let old = Cursor::at(context.documents.old, context.old?);
     let new = Cursor::at(context.documents.new, context.new?);
     let (object, scalar) = if old.is_map() { (old, new) } else { (new, old) };
+    let (key, value) = referenced_member(object, scalar)?;
+
+    let argument = if key == "id" { String::new() } else { names_as_written(std::slice::from_ref(&key)) };
+    let mut terms = vec![Term::new(Word::Equality(EqualityWord::Ref), &argument)];
+    if value.kind() != scalar.kind() {
+        terms.push(Term::new(Word::Equality(EqualityWord::Integer), ""));
+    }
+    Some(ReferenceWords {
+        terms,
+        same_if: if is_id(&key, object) { REF_CONDITION } else { MEMBER_CONDITION },
+    })
+}
+
+/// The member of an object that equals a scalar and may identify the object. An ID comes first.
+pub fn referenced_member<'d>(object: Cursor<'d>, scalar: Cursor) -> Option<(String, Cursor<'d>)> {
     if object.is_special() || !matches!(scalar.kind(), NodeKind::String | NodeKind::Number) {
         return None;
     }
@@ -33,15 +48,7 @@ pub fn reference_words(context: &SiteContext) -> Option<ReferenceWords> {
     // Match a member other than the ID only if both are strings. A number can happen to
     // equal a count or size.
     let is_same_string = |value: &Cursor| [value.kind(), scalar.kind()] == [NodeKind::String; 2];
-    let (key, value) =
-        id.or_else(|| equal.iter().find(|(key, value)| is_same_string(value) && !is_class(key)))?;
-
-    let argument = if key == "id" { String::new() } else { names_as_written(std::slice::from_ref(key)) };
-    let mut terms = vec![Term::new(Word::Equality(EqualityWord::Ref), &argument)];
-    if value.kind() != scalar.kind() {
-        terms.push(Term::new(Word::Equality(EqualityWord::Integer), ""));
-    }
-    Some(ReferenceWords { terms, same_if: if id.is_some() { REF_CONDITION } else { MEMBER_CONDITION } })
+    id.or_else(|| equal.iter().find(|(key, value)| is_same_string(value) && !is_class(key))).cloned()
 }
 
 /// Many objects share such a member, so a rule for it would hide a change of the others.
