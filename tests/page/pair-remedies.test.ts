@@ -19,6 +19,37 @@ function compare(old: object, now: object, rules: object = {}) {
   return shown.compare(JSON.stringify(old), JSON.stringify(now), JSON.stringify({ "*": rules }), null);
 }
 
+describe("each button is on the line of the section that it applies", () => {
+  const lines = () =>
+    page
+      .locator(".remedy-line")
+      .evaluateAll((all) =>
+        all.map((line) =>
+          [...line.querySelectorAll("p > b, button")].map((each) => each.textContent?.trim()),
+        ),
+      );
+
+  test("on the opening screen", async () => {
+    expect(await lines()).toEqual([["Fix:"], ["Workaround:", "Try the edits"]]);
+  });
+
+  test("or follows the last of several", async () => {
+    await compare({ zone: "a", ttl: "60" }, { zone: "b", ttl: 60 }, { zone: "immutable" });
+    expect(await lines()).toEqual([["If unintended:"], ["Separately:"], ["Or:", "Try all edits"]]);
+
+    await shown.after(() => button("Try all edits").click());
+    expect(await lines()).toEqual([["Undo the edits"]]);
+  });
+
+  test("beside a condition", async () => {
+    await compare({ tier: "GOLD" }, { tier: "gold" }, { tier: "immutable" });
+    expect(await lines()).toEqual([
+      ["If unintended:", "Try the edits"],
+      ["If equivalent:", "Treat as equivalent"],
+    ]);
+  });
+});
+
 describe("a conditional equivalence", () => {
   const compareTopics = () =>
     compare(
@@ -45,7 +76,11 @@ describe("a conditional equivalence", () => {
   });
 
   test("has no main button, even if no edit avoids the replacement", async () => {
-    await compare({ network: "vpc-1" }, { network: { id: "vpc-1" } }, { network: "immutable" });
+    await compare(
+      { network: "vpc-1" },
+      { network: { id: "vpc-1", arn: "{{resolve:ssm:arn}}" } },
+      { network: "immutable" },
+    );
 
     expect(await labels()).toEqual(["If equivalent:", "If intended:"]);
     expect(await button("Treat as equivalent").count()).toBe(1);

@@ -111,14 +111,14 @@ test("a fix can be undone after an answer, which stays", async () => {
   const notice = shown.page.getByText("New was edited");
   expect(await notice.count()).toBe(1);
 
-  await shown.after(() => button("Undo the fix").click());
+  await shown.after(() => button("Undo the edits").click());
   expect([await shown.text("new"), await notice.count()]).toEqual([now, 0]);
   expect(JSON.parse(await shown.rules())).toEqual({ "*": { port: "immutable", size: "mutable" } });
 
   await shown.after(() => shown.page.locator("#undo").click());
   expect(await notice.count()).toBe(1);
   await shown.after(() => shown.fill("old", '{"size": 11, "port": "80"}'));
-  expect(await notice.or(button("Undo the fix")).count()).toBe(0);
+  expect(await notice.or(button("Undo the edits")).count()).toBe(0);
 });
 
 test("an edit that an answer calls for can be tried after a fix", async () => {
@@ -129,11 +129,11 @@ test("an edit that an answer calls for can be tried after a fix", async () => {
   await shown.after(() => button("Try the edits").click());
   expect(await shown.text("new")).toBe(old);
 
-  await shown.after(() => button("Undo the fix").click());
+  await shown.after(() => button("Undo the edits").click());
   expect(await shown.text("new")).toBe(now);
 });
 
-test("the focus stays in the element if a shortcut removes the button that undoes a fix", async () => {
+test("the focus stays in the element if a shortcut removes a button of the fix", async () => {
   await shown.compare(
     '{"size": 10, "port": "80"}',
     '{"size": 20, "port": 80}',
@@ -141,8 +141,11 @@ test("the focus stays in the element if a shortcut removes the button that undoe
   );
   await shown.after(() => button("Try the edits").click());
   await shown.after(() => shown.classify("size", "immutable"));
-  await shown.after(() => button("Undo the fix").press("ControlOrMeta+z"));
+  await shown.after(() => button("Try the edits").press("ControlOrMeta+z"));
   await expect.poll(() => shown.page.locator(".verdict:focus").count()).toBe(1);
+
+  await shown.after(() => button("Undo the edits").press("ControlOrMeta+z"));
+  await expect.poll(() => shown.page.locator(".input:focus").count()).toBe(1);
 });
 
 test("a null or empty value that only Old has gets its diagnosis, and the question", async () => {

@@ -43,8 +43,8 @@ describe("the first screen", () => {
     ]);
     await shown.after(() => button("Try the edits").click());
     expect(await shown.text("new")).toBe(await shown.text("old"));
-    expect(await texts("button:focus")).toEqual(["Undo the fix"]);
-    await shown.after(() => button("Undo the fix").click());
+    expect(await texts("button:focus")).toEqual(["Undo the edits"]);
+    await shown.after(() => button("Undo the edits").click());
     expect(await shown.text("new")).toBe(before);
   });
 
