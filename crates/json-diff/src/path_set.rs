@@ -234,6 +234,11 @@ impl Patterns {
         level.iter().any(|node| !self.node(*node).is_last())
     }
 
+    /// The keys with which patterns continue below this level.
+    pub fn keys_after<'s>(&'s self, level: &'s [u32]) -> impl Iterator<Item = &'s str> {
+        level.iter().flat_map(|node| self.node(*node).keys.keys().map(String::as_str))
+    }
+
     /// Whether any pattern continues with a list index.
     fn lead_to_position(&self, level: &[u32]) -> bool {
         level.iter().any(|node| !self.node(*node).positions.is_empty())

@@ -199,7 +199,7 @@ impl CanonicalWriter<'_> {
             }
 
             let below = if state.leads_on() {
-                self.rules.below(state, &ReachedStep::Key(&document.str(member.key)))
+                self.member_state(state, &document.str(member.key), ignores_case)
             } else {
                 state.without_equality()
             };
@@ -213,6 +213,18 @@ impl CanonicalWriter<'_> {
         join_sorted(members, out);
         out.push(b'}');
         Some(())
+    }
+
+    /// The rules for a member. If letter case is ignored, the other side may have the spelling that a rule names.
+    fn member_state(&self, map: &RuleState, key: &str, ignores_case: bool) -> RuleState {
+        let names = || self.rules.patterns().keys_after(map.level());
+        if !ignores_case || names().any(|name| name == key) {
+            return self.rules.below(map, &ReachedStep::Key(key));
+        }
+
+        let folded = normalize::folded_key(key.as_bytes());
+        let named = names().find(|name| normalize::folded_key(name.as_bytes()) == folded);
+        self.rules.below(map, &ReachedStep::Key(named.unwrap_or(key)))
     }
 
     /// Whether every element of a list has a unique key.

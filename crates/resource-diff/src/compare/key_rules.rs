@@ -10,10 +10,9 @@
 //! `computed` do.
 
 use super::differences::Differences;
-use super::lists::counting_members;
 use crate::rules::RuleState;
 use json_diff::diff::{NodePair, PathId, PathPart, new_key, old_key};
-use json_diff::json::{Document, Member, NodeId};
+use json_diff::json::{Document, Member, NodeId, NodeKind};
 use json_diff::kinds::{Dialect, ValueType};
 use json_diff::path_set::ReachedStep;
 use json_diff::pulumi_value::type_of;
@@ -71,8 +70,11 @@ impl<'n> KeyRules<'n> {
             return None;
         }
 
-        let members = counting_members(document, element, dialect);
-        let field = |name: &String| members.iter().copied().find(|member| document.is(member.key, name));
+        // The last of a repeated key counts, and Pulumi drops a null.
+        let field = |name: &String| {
+            let member = document.members(element).filter(|member| document.is(member.key, name)).last()?;
+            (dialect == Dialect::Json || document.kind(member.value) != NodeKind::Null).then_some(member)
+        };
         let fields: Vec<_> = self.names.iter().map(field).collect();
         fields.iter().any(Option::is_some).then_some(fields)
     }

@@ -4,7 +4,7 @@ use super::canonical::{element_state, key_of};
 use super::differences::{Difference, Differences};
 use super::key_rules::KeyRules;
 use super::option_paths::SecretTests;
-use super::pairing::{MAX_ELEMENTS_BY_KEY_RULES, Pairing, Unpaired};
+use super::pairing::{Pairing, Unpaired};
 use crate::rules::{RuleState, Rules, Scope};
 use json_diff::diagnostic::Code;
 use json_diff::diff::{DiffSite, DocumentPair, NodePair, PathId, PathPart};
@@ -14,6 +14,9 @@ use json_diff::path::Literal;
 use json_diff::path_set::ReachedStep;
 use json_diff::pulumi_value;
 use std::rc::Rc;
+
+/// The most unmatched elements whose keys are compared pairwise, to bound the time. Above it, position decides.
+const MAX_UNMATCHED_KEYS: usize = 200;
 
 /// Two keyed lists at one path.
 struct KeyedLists<'n> {
@@ -49,7 +52,7 @@ impl Differences {
 
         let key_rules = KeyRules::new(self, base, names);
         if let Some(key_rules) = &key_rules {
-            pairing.by_relation(MAX_ELEMENTS_BY_KEY_RULES, &mut |old, new| {
+            pairing.by_relation(MAX_UNMATCHED_KEYS, &mut |old, new| {
                 key_rules.match_keys(self, olds[old as usize], news[new as usize])
             });
         }

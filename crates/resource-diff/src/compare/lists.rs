@@ -2,7 +2,7 @@
 
 use super::canonical::{canonical_text, element_state, key_names};
 use super::differences::Differences;
-use super::pairing::{MAX_ELEMENTS_BY_KEY_RULES, MAX_SET_ELEMENTS, Pairing};
+use super::pairing::Pairing;
 use crate::normalize;
 use crate::rules::{EqualityWord, RuleState, Scope, Term, Word, has_equality};
 use json_diff::diagnostic::Code;
@@ -14,6 +14,9 @@ use json_diff::kinds::{ChangeKind, Dialect};
 use json_diff::path_set::ReachedStep;
 use std::borrow::Cow;
 use std::rc::Rc;
+
+/// The most unmatched elements of a set to compare pairwise, to bound the time.
+const MAX_SET_ELEMENTS: usize = 1000;
 
 impl Differences {
     /// Compares two lists, and returns whether matched elements moved.
@@ -93,17 +96,15 @@ impl Differences {
         let inherited = state.resolved.scope.as_ref();
         let has_scope =
             inherited.is_some_and(|(rule, _)| rule.words.iter().any(|term| is_exclusion(term.word)));
-        let has_relation = has_scope || rules.have_below(state.level(), needs_both_sides);
-        let folds_keys = !has_relation && rules.have_below(state.level(), is_keys_case_insensitive);
+        if !has_scope && !rules.have_below(state.level(), needs_both_sides) {
+            return;
+        }
 
         let mut is_related = |old: u32, new: u32| {
             let values = NodePair::both(olds[old as usize], news[new as usize]);
             !self.dry_run(|inside| inside.compare_element(base, PathPart::Index(new), values)).has_effect()
         };
-        if folds_keys {
-            // A rule for a key of such a map applies if either side has its spelling.
-            pairing.by_relation(MAX_ELEMENTS_BY_KEY_RULES, &mut is_related);
-        } else if has_relation && !pairing.by_relation(MAX_SET_ELEMENTS, &mut is_related) {
+        if !pairing.by_relation(MAX_SET_ELEMENTS, &mut is_related) {
             self.problems.push((Code::TooManyToMatch, base));
         }
     }
@@ -185,7 +186,7 @@ fn folded_partners(
 }
 
 /// The effective members: the last duplicate key wins, and the Pulumi dialect drops nulls.
-pub(super) fn counting_members(document: &Document, map: NodeId, dialect: Dialect) -> Vec<Member> {
+fn counting_members(document: &Document, map: NodeId, dialect: Dialect) -> Vec<Member> {
     let members: Vec<Member> = document.members(map).collect();
     let mut counts = vec![false; members.len()];
     json::equal_groups(&document.keys(map), &[], &mut |group, _| {
@@ -209,10 +210,6 @@ fn needs_both_sides(word: Word) -> bool {
         Word::Equality(equality) => equality == EqualityWord::Default || !equality.is_canonical(),
         word => is_exclusion(word),
     }
-}
-
-fn is_keys_case_insensitive(word: Word) -> bool {
-    word == Word::Equality(EqualityWord::KeysCaseInsensitive)
 }
 
 /// Whether a keyword excludes values from comparison.

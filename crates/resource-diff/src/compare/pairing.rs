@@ -36,12 +36,6 @@ impl Unpaired {
     }
 }
 
-/// The most unmatched elements of a set that are compared pairwise. The time grows with its square.
-pub(super) const MAX_SET_ELEMENTS: usize = 1000;
-
-/// The same limit if only the rules for a key can make two elements match. Above it, position decides.
-pub(super) const MAX_ELEMENTS_BY_KEY_RULES: usize = 200;
-
 impl Pairing {
     /// Matches equal canonical forms, preferring the same index. `None` matches nothing.
     pub fn by_text(old: &[Option<Vec<u8>>], new: &[Option<Vec<u8>>]) -> Pairing {

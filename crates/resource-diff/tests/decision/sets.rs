@@ -145,5 +145,9 @@ fn elements_match_if_a_rule_names_one_spelling_of_a_key() {
         rules {"a": ["set", "immutable"], "a[*]": "keys-case-insensitive", "a[*].Port": "integer"}
         {"a": [{"Port": 1}, {"Port": 2}]}, {"a": [{"port": "2"}, {"port": "1"}]} => NoOp;
         {"a": [{"Port": 1}, {"Port": 2}]}, {"a": [{"port": "3"}, {"port": "1"}]} => Replace;
+
+        // A spelling with a rule of its own keeps it.
+        rules {"a": "set", "a[*]": "keys-case-insensitive", "a[*].Port": "integer", "a[*].port": "trim"}
+        {"a": [{"port": 1}, {"port": 2}]}, {"a": [{"port": "2"}, {"port": "1"}]} => Update;
     }
 }
