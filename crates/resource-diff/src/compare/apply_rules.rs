@@ -73,8 +73,10 @@ impl Differences {
 
         let terms = self.rule_state(site.path).resolved.equalities();
         let Ok(NormalPair::Values(old, new)) = normalize::apply(terms, old, new) else { return None };
-        let has_null = normalize::is_none(&old) || normalize::is_none(&new);
-        if has_null || self.compare_whole(site, &old, &new).is_some() {
+        if normalize::is_blank(&old)
+            || normalize::is_blank(&new)
+            || self.compare_whole(site, &old, &new).is_some()
+        {
             return None;
         }
 

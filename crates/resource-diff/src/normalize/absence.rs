@@ -19,11 +19,16 @@ pub fn is_empty_value(value: &NormalValue) -> bool {
     }
 }
 
+/// Whether a value is null or `""`.
+pub fn is_blank(value: &NormalValue) -> bool {
+    matches!(value, NormalValue::Scalar(_)) && is_empty_value(value)
+}
+
 /// Whether a scope keyword takes a value for an omitted one. An empty list or map is set, and so is a default
 /// that is written out.
 pub fn counts_as_omitted(terms: &[Term], value: &NormalValue) -> bool {
     if has_equality(terms, EqualityWord::EmptyIsMissing) {
-        return matches!(value, NormalValue::Scalar(_)) && is_empty_value(value);
+        return is_blank(value);
     }
     has_equality(terms, EqualityWord::NullIsMissing) && is_none(value)
 }

@@ -21,7 +21,7 @@ mod quantities;
 mod text;
 mod time;
 
-pub(crate) use absence::{counts_as_omitted, is_none};
+pub(crate) use absence::{counts_as_omitted, is_blank};
 pub use absence::{is_empty, is_empty_value};
 pub use documents::{is_container_default, one_layout};
 pub use embedded::{StringSyntax, base64_decoded, base64_encoded, document_in};

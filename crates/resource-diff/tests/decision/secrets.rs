@@ -93,7 +93,7 @@ fn secrets_that_are_nested_too_deeply_to_open_may_have_changed() {
 }
 
 #[test]
-fn a_secret_null_is_null() {
+fn a_null_or_empty_secret_counts_as_its_content() {
     table! {
         rules {"a": "one-or-many", "a[*]": ["quantity", "increase-only"]}
         {"a": {SECRET: null}}, {"a": [null]}  => Update;
@@ -101,6 +101,9 @@ fn a_secret_null_is_null() {
 
         rules {"a": ["write-only", "null-is-missing", "immutable"], "a[*]": "string"}
         {"a": null}, {"a": {SECRET: ["x"]}} => NoOp;
+
+        rules {"a": ["computed", "empty-is-missing"], "a[*]": "string"}
+        {"a": ["x"]}, {"a": {SECRET: ""}} => NoOp;
 
         rules {"a.k": ["null-is-missing", "immutable"]}
         {}, {"a": {"k": {SECRET: null}}} => Update;
