@@ -236,13 +236,7 @@ impl Differences {
     }
 
     /// Compares two values, of which at least one is not written as a list, by their elements.
-    pub(super) fn compare_as_lists(
-        &mut self,
-        site: DiffSite,
-        old: NormalValue,
-        new: NormalValue,
-        terms: &[Term],
-    ) {
+    fn compare_as_lists(&mut self, site: DiffSite, old: NormalValue, new: NormalValue, terms: &[Term]) {
         let elements =
             (self.elements(site, old, terms, Side::Old), self.elements(site, new, terms, Side::New));
         let (Some((old, olds)), Some((new, news))) = elements else {

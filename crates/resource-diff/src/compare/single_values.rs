@@ -20,6 +20,7 @@ use json_diff::kinds::{ChangeKind, ValueType};
 use json_diff::path_set::{ReachedStep, has_member};
 use json_diff::pulumi_value::type_of;
 use std::rc::Rc;
+use std::slice;
 
 type SingleValue = (Rc<Document>, NodeId);
 
@@ -50,29 +51,46 @@ impl Differences {
             return false;
         }
 
-        let state_of =
-            |values: &[&SingleValue]| single_state(self.rules(), self.rule_state(site.path), values);
-        let Some(state) = state_of(&[&old, &new]) else { return false };
+        let singles = [old, new];
+        let Some(mut state) = single_state(self.rules(), self.rule_state(site.path), &singles) else {
+            return false;
+        };
 
-        // In a keyed list, a selector that matches only one of the two must not excuse the other.
-        let has_same_rules = |value| state_of(&[value]).is_some_and(|own| own.level() == state.level());
-        if has_equality(terms, EqualityWord::Keyed) && !(has_same_rules(&old) && has_same_rules(&new)) {
-            self.compare_as_lists(site, values[0].clone(), values[1].clone(), terms);
-            return true;
+        // Two keyed objects may be different elements. A selector that matches only one must not excuse the other.
+        let shared = shared_state(self.rules(), self.rule_state(site.path), &singles);
+        let has_one_sided_rule = shared.as_ref().is_none_or(|shared| shared.level() != state.level());
+        if has_one_sided_rule && has_equality(terms, EqualityWord::Keyed) {
+            let compare =
+                |inside: &mut Self| inside.compare_under(site, terms, singles.clone(), state.clone());
+            if !self.dry_run(compare).has_effect() {
+                let Some(shared) = shared else { return false };
+                state = shared;
+            }
         }
 
+        self.compare_under(site, terms, singles, state);
+        true
+    }
+
+    /// Compares two single values under the `state` of an element. `terms` are the list's.
+    fn compare_under(
+        &mut self,
+        site: DiffSite,
+        terms: &[Term],
+        [old, new]: [SingleValue; 2],
+        state: RuleState,
+    ) {
         let base = self.open_site(site, terms, old, new);
         self.set_last_rule_state(state);
-        let are_scalars = !values.into_iter().any(is_map);
-        if are_scalars && self.are_equal_in_chain(DiffSite { path: base, ..site }, terms) {
+
+        if self.are_equal_in_chain(DiffSite { path: base, ..site }, terms) {
             self.push(site, Classification::Same(SettledBy::Rule));
         } else {
             self.compare_inside(site, base, terms);
         }
-        true
     }
 
-    /// Whether two scalars are equal under the element's normalizers, once the list's have run, as `base64` may.
+    /// Whether two values are equal under the element's normalizers, once the list's have run, as `base64` may.
     fn are_equal_in_chain(&self, element: DiffSite, list_terms: &[Term]) -> bool {
         let own = self.rule_state(element.path).resolved.equalities();
         let mut chain: Vec<Term> = list_terms.iter().filter(|term| !term.is_of_lists()).cloned().collect();
@@ -90,7 +108,8 @@ impl Differences {
             return false;
         }
         let Some(single) = self.single_value(site, value, side) else { return false };
-        let Some(state) = single_state(self.rules(), self.rule_state(site.path), &[&single]) else {
+        let Some(state) = single_state(self.rules(), self.rule_state(site.path), slice::from_ref(&single))
+        else {
             return false;
         };
 
@@ -126,12 +145,23 @@ impl Differences {
 }
 
 /// The rules for an element that has one of these values; `None` if no rule is for elements.
-pub fn single_state(rules: &Rules, list: &RuleState, values: &[&SingleValue]) -> Option<RuleState> {
+pub fn single_state(rules: &Rules, list: &RuleState, values: &[SingleValue]) -> Option<RuleState> {
     let has = |key: &str, wanted: &_| {
         values.iter().any(|(document, node)| has_member(document, *node, key, wanted))
     };
-    let has_keys = values.iter().any(|(document, node)| type_of(document, *node) == ValueType::Map);
-    rules.as_element(list, &ReachedStep::Element(Some(0), &has), has_keys)
+    rules.as_element(list, &ReachedStep::Element(Some(0), &has), has_keys(values))
+}
+
+/// The same, with only the selectors that match all of these values.
+fn shared_state(rules: &Rules, list: &RuleState, values: &[SingleValue]) -> Option<RuleState> {
+    let has = |key: &str, wanted: &_| {
+        values.iter().all(|(document, node)| has_member(document, *node, key, wanted))
+    };
+    rules.as_element(list, &ReachedStep::Element(Some(0), &has), has_keys(values))
+}
+
+fn has_keys(values: &[SingleValue]) -> bool {
+    values.iter().any(|(document, node)| type_of(document, *node) == ValueType::Map)
 }
 
 fn is_map(value: &NormalValue) -> bool {

@@ -87,7 +87,7 @@ impl MemberCosts<'_> {
         let is_single = has_equality(state.resolved.equalities(), EqualityWord::OneOrMany)
             && document.kind(node) != NodeKind::List
             && !normalize::is_empty(document, node);
-        if is_single && let Some(element) = single_state(self.rules, state, &[&(Rc::clone(document), node)]) {
+        if is_single && let Some(element) = single_state(self.rules, state, &[(Rc::clone(document), node)]) {
             return self.of_element(document, node, &element, state);
         }
 

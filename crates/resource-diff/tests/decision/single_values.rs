@@ -59,6 +59,9 @@ fn the_rules_for_elements_hide_no_edit_of_a_single_object() {
         {"a": {"id": "mine", "days": 30}},   {"a": {"id": "default", "days": 1}}  => Update;
         {"a": {"id": "default", "days": 1}}, {"a": {"id": "default", "days": 30}} => NoOp;
 
+        rules {"a": ["one-or-many", "keyed(id)"], "a[id=1].k": "ignore", "a[*].note": "trim", "a.kind": "immutable"}
+        {"a": {"id": 1, "kind": 1}}, {"a": {"id": 2, "kind": 2}} => Replace;
+
         // The wildcard names the object's keys, not the object.
         rules {"disk": "one-or-many", "disk.*": "ignore", "disk.size": ["optional", "immutable"]}
         {"disk": {"size": 1, "status": "ok"}}, {"disk": {"size": 2}} => Replace;
@@ -129,5 +132,6 @@ fn the_normalizers_of_the_list_precede_those_of_a_single_element() {
         rules {"a": ["ref", "one-or-many"], "a[*]": ["case-insensitive", "immutable"]}
         {"a": {"id": "x"}}, {"a": "X"} => NoOp;
         {"a": {"id": "x"}}, {"a": "y"} => Replace;
+        {"a": {"id": "x"}}, {"a": {"id": "X"}} => NoOp;
     }
 }
