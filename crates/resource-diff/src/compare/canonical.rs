@@ -291,7 +291,7 @@ pub fn key_of(
         match normalize::canonical(below.resolved.equalities(), value) {
             Ok(NormalValue::Scalar(value)) => scalar(&value, &mut key),
             Ok(NormalValue::Container(..)) => {
-                key.extend(canonical_text(rules, Dialect::Json, document, member, &below)?)
+                key.extend(canonical_text(rules, Dialect::Json, document, member, &below)?);
             }
             _ => return None,
         }
