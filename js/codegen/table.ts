@@ -309,8 +309,16 @@ function formCode(language: Language, terms: readonly Term[]): string {
   return language.lambda("value", applied(language, terms, "value"));
 }
 
-const applied = (language: Language, terms: readonly Term[], argument: string) =>
-  terms.reduce((inner, term) => `${callOf(language, term)}(${inner})`, argument);
+/** Chains normalizers. The argument of `default` passes through those before it, as any value does. */
+function applied(language: Language, terms: readonly Term[], argument: string): string {
+  let code = argument;
+  for (const [index, term] of terms.entries()) {
+    const earlier = isDefault(term) ? terms.slice(0, index).filter((each) => !isAbsence(each)) : [];
+    const literal = (value: unknown) => applied(language, earlier, language.literal(value));
+    code = `${callOf({ ...language, literal }, term)}(${code})`;
+  }
+  return code;
+}
 
 export const listed = (terms: readonly Term[]) =>
   withNamedCharacters(terms.map(({ written }) => written).join(", "));

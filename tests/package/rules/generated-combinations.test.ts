@@ -1,0 +1,92 @@
+// Keywords keep their meaning in generated code when they are combined.
+
+import { beforeAll, describe, expect, test } from "vitest";
+import { compare, type OldIs } from "whyreplace";
+import { LEFT } from "../../support/normalizers.js";
+import {
+  actionOf,
+  PROVIDER_LANGUAGES,
+  type PreviewResult,
+  type Props,
+  type State,
+  stored,
+} from "../../support/provider-calls.js";
+
+type Action = ReturnType<typeof actionOf>;
+
+interface Case {
+  name: string;
+  rules: Record<string, string | string[]>;
+  oldIs?: OldIs;
+  /** Documents on which the core and the generated code agree. */
+  pairs?: [old: Props, news: Props, action: Action][];
+  /** Previews of a state that the generated code wrote. */
+  lives?: [olds: State, news: Props, action: Action][];
+}
+
+const CASES: Case[] = [
+  {
+    name: "a default passes through the normalizers before it",
+    rules: {
+      wait: ["duration", 'default("1h")', "immutable"],
+      size: ["quantity", 'default("1Gi")', "increase-only"],
+      mode: ["trim", "empty-is-missing", 'default("a ")'],
+    },
+    pairs: [
+      [{}, { wait: "1h" }, "same"],
+      [{ wait: "60m" }, {}, "same"],
+      [{}, { wait: "2h" }, "replace"],
+      [{}, { size: "2Gi" }, "update"],
+      [{}, { size: "512Mi" }, "replace"],
+      [{ mode: " " }, { mode: "a" }, "same"],
+    ],
+  },
+  {
+    name: "a parsed default leaves an omitted property of a state unmanaged",
+    rules: { a: ["json", 'default("{}")', "immutable"] },
+    oldIs: "state",
+    pairs: [
+      [{}, { a: "{ }" }, "same"],
+      [{ a: '{"engine":2}' }, {}, "same"],
+      [{ a: '{"engine":2}' }, { a: "{}" }, "replace"],
+    ],
+  },
+];
+
+const ACTIONS: Record<string, Action> = { "no-op": "same", update: "update", replace: "replace" };
+
+const ruleSetOf = ({ rules }: Case) => JSON.stringify({ "*": rules });
+
+const previewsOf = ({ pairs = [], lives = [] }: Case) => [
+  ...pairs.map(([old, news, action]) => ({ olds: stored(old), news, action })),
+  ...lives.map(([olds, news, action]) => ({ olds, news, action })),
+];
+
+test.each(CASES.filter(({ pairs }) => pairs))("the core: $name", (each) => {
+  const { oldIs = "inputs", pairs = [] } = each;
+  const verdicts = pairs.map(([old, news]) => compare(old, news, { rules: ruleSetOf(each), oldIs }).verdict);
+  expect(verdicts.map(({ action }) => ACTIONS[action])).toEqual(pairs.map(([, , action]) => action));
+});
+
+describe.each(PROVIDER_LANGUAGES)("$language", ({ generate, preview }) => {
+  const runs = CASES.map((each) => ({
+    source: generate(ruleSetOf(each), compare({}, {}, { oldIs: each.oldIs ?? "inputs" })),
+    previews: previewsOf(each),
+  }));
+  let results: PreviewResult[][];
+
+  beforeAll(async () => {
+    results = await preview(runs);
+  });
+
+  test.each(CASES)("$name", (each) => {
+    const index = CASES.indexOf(each);
+    expect(runs[index]?.source).not.toMatch(LEFT);
+    expect(results[index]?.map(actionOf)).toEqual(previewsOf(each).map(({ action }) => action));
+  });
+
+  test("no line is wider than the page's dialog", () => {
+    const lines = new Set(runs.flatMap(({ source }) => source.split("\n")));
+    expect([...lines].filter((line) => line.length > 100)).toEqual([]);
+  });
+});
