@@ -145,6 +145,7 @@ class TreeWriter {
       this.features.add("direction");
       const fallback = equality.find(isDefault);
       put("default", fallback && this.#value(fallback.arguments[0]));
+      put("version", equality.some(isOneOf("version-prefix")) && this.#value(true));
     }
 
     for (const flag of this.#hasUnique ? (["unique", "stable"] as const) : (["stable"] as const)) {

@@ -6,6 +6,7 @@
 const RULE_FIELDS = [
   "cost",
   "default",
+  "version",
   "replaceOnChanges",
   "unique",
   "stable",

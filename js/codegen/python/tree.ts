@@ -143,13 +143,31 @@ def action_for(old: Any, new: Any, rule: dict[str, Any]) -> int:
 def is_allowed(old: Any, new: Any, rule: dict[str, Any]) -> bool:
     """Check a change's direction. Adding a number increases it, and removing it decreases it."""
     old, new = (MISSING if is_missing(side, rule) else side for side in (old, new))  @unset
+    has_number = any(isinstance(side, (int, float)) for side in (old, new))  @version
     old, new = convert(old, rule), convert(new, rule)  @form
     sides = (old, new) if rule["cost"] == "increase-only" else (new, old)
+    if rule.get("version") and any(map(version_of, sides)):  @version
+        if not all(map(version_of, sides)):  @version
+            return sides[0] is MISSING  @version
+        steps = version_steps(version_of(old), version_of(new), has_number)  @version
+        return max(steps) >= 0 if rule["cost"] == "increase-only" else min(steps) <= 0  @version
     low, high = (str(rule.get("default") if side in (None, MISSING) else side) for side in sides)  @default
     low, high = map(str, sides)  @!default
     if not re.fullmatch(NUMBER, high):
         return False
     return float(low) <= float(high) if re.fullmatch(NUMBER, low) else sides[0] is MISSING`,
+  `
+def version_of(value: Any) -> list[str]:
+    """Return the numbers of a dotted version, or none for any other value."""
+    text = str(value).removesuffix(".0") if isinstance(value, float) else str(value)
+    return text.split(".") if re.fullmatch("[0-9]+([.][0-9]+)*", text) else []`,
+  `
+def version_steps(old: list[str], new: list[str], has_number: bool) -> list[float]:
+    """Return how a version grew in each reading of it. A prefix of the old one did not change."""
+    steps = (int(after) - int(before) for before, after in zip(old + ["0"] * len(new), new))
+    first = next((step for step in steps if step != 0), 0)
+    # A number may have lost a zero, as 1.30 does, so read it as a decimal too.
+    return [first, float(".".join(new[:2])) - float(".".join(old[:2]))] if has_number else [first]`,
   `
 def has_immutable(value: Any, rule: dict[str, Any]) -> bool:  @!direction
 def has_immutable(value: Any, rule: dict[str, Any], allowed: Any) -> bool:  @direction

@@ -44,6 +44,7 @@ type Relation = (old: unknown, now: unknown) => boolean;`,
 type Rule = {
   cost?: "mutable" | "immutable" | "increase-only" | "decrease-only";
   default?: unknown;  @default
+  version?: boolean;  @version
   replaceOnChanges?: boolean;  @replaceOnChanges
   unique?: boolean;  @unique
   stable?: boolean;  @stable
@@ -185,13 +186,32 @@ function actionFor({{!values:_}}old: unknown, {{!values,!computedScope:_}}now: u
 /** Check the direction of a change. Adding a number increases it, and removing it decreases it. */
 function isAllowed(old: unknown, now: unknown, rule: Rule): boolean {
   [old, now] = [old, now].map((side) => (isMissing(side, rule) ? undefined : side));  @unset
+  const hasNumber = typeof old === "number" || typeof now === "number";  @version
   [old, now] = [convert(old, rule), convert(now, rule)];  @form
   const sides = rule.cost === "increase-only" ? [old, now] : [now, old];
+  if (rule.version && sides.some(isDotted)) {  @version
+    if (!sides.every(isDotted)) return sides[0] === undefined;  @version
+    const steps = versionSteps(String(old), String(now), hasNumber);  @version
+    return steps.some((step) => (rule.cost === "increase-only" ? step >= 0 : step <= 0));  @version
+  }  @version
   const amount = (value: unknown) =>
     typeof value !== "object" && isNumeric(String(value)) ? Number(value) : null;
   const [low = null, high = null] = sides.map((side) => amount(side ?? rule.default));  @default
   const [low = null, high = null] = sides.map(amount);  @!default
   return high !== null && (low === null ? sides[0] === undefined : low <= high);
+}`,
+  `
+function isDotted(value: unknown): boolean {
+  return !isContainer(value) && /^[0-9]+([.][0-9]+)*$/.test(String(value));
+}`,
+  `
+/** Return how a version grew in each reading of it. A prefix of the old one did not change. */
+function versionSteps(old: string, now: string, hasNumber: boolean): number[] {
+  const before = old.split(".").map(Number);
+  const steps = now.split(".").map((part, at) => Number(part) - (before[at] ?? 0));
+  const first = steps.find((step) => step !== 0) ?? 0;
+  // A number may have lost a zero, as 1.30 does, so read it as a decimal too.
+  return hasNumber ? [first, parseFloat(now) - parseFloat(old)] : [first];
 }`,
   `
 /** Check whether a value that changes as a whole contains one that cannot be updated. */

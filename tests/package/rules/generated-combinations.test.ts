@@ -51,6 +51,33 @@ const CASES: Case[] = [
       [{ a: '{"engine":2}' }, { a: "{}" }, "replace"],
     ],
   },
+  {
+    name: "version-prefix orders versions by their numbers",
+    rules: { up: ["version-prefix", "increase-only"], down: ["version-prefix", "decrease-only"] },
+    pairs: [
+      [{ up: "14.9" }, { up: "14.10" }, "update"],
+      [{ up: "14.10" }, { up: "14.9" }, "replace"],
+      [{ up: "22.04" }, { up: "22.10" }, "update"],
+      [{ up: "1.2.3" }, { up: "1.2.3.4" }, "update"],
+      [{ up: "8.1.5" }, { up: "8.0" }, "replace"],
+      [{ up: "8.0.35" }, { up: 8 }, "update"],
+      [{ up: "8.0.35" }, { up: "latest" }, "replace"],
+      [{}, { up: "8.0.35" }, "update"],
+      [{ up: "8.0.35" }, {}, "replace"],
+      [{ down: "14" }, { down: "14.0" }, "update"],
+      [{ down: "14" }, { down: "14.0.1" }, "replace"],
+    ],
+  },
+  {
+    name: "a version that is a number may have lost a zero",
+    rules: { a: ["version-prefix", "string", "increase-only"] },
+    pairs: [
+      [{ a: "1.29.4" }, { a: 1.3 }, "update"],
+      [{ a: 1.9 }, { a: "1.10" }, "update"],
+      [{ a: "1.31" }, { a: 1.3 }, "replace"],
+      [{ a: "1.30" }, { a: "1.3" }, "replace"],
+    ],
+  },
 ];
 
 const ACTIONS: Record<string, Action> = { "no-op": "same", update: "update", replace: "replace" };
