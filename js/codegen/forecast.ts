@@ -7,13 +7,7 @@ import { openPaths } from "../model/open-keys.js";
 import type { RuleSet } from "../model/options.js";
 import type { Comparison } from "../model/report.js";
 import { firstSegments, withWildcards } from "../text/path-syntax.js";
-import {
-  childrenOf,
-  implementedRules,
-  isInWholeValue,
-  type PathRules,
-  rulesAfterOutputs,
-} from "./implemented.js";
+import { childrenOf, implementedRules, isInWholeValue, rulesAfterOutputs } from "./implemented.js";
 import { materialOf } from "./material.js";
 import { planFor, type RuleNode } from "./plan.js";
 import { isOneOf } from "./terms.js";
@@ -74,14 +68,14 @@ export function forecastOf(rules: RuleSet | string | Uint8Array, comparison: Com
   const judge = (own: RuleSet | string, oldIs = options.oldIs) =>
     judgmentOf(comparison.decide({ ...options, oldIs, facts, rules: own }), material.engineKeys);
 
-  const existing = judge({ "*": implementedRules(root) });
+  const existing = judge(implementedRules(root));
 
   // Once outputs() writes the state, a key that one side lacks is no change. Excuse those keys by rules and
   // compare again, because the elements of a set match only once their keys are excused.
   const isMadeUpFor = (finding: Finding) =>
     isOneSidedKey(finding) && finding.embedded === null && !isInWholeValue(root, finding.steps);
   const excused = excusingRules(existing.changes.filter(isMadeUpFor));
-  const after = judge(mergeRules(JSON.stringify({ "*": rulesAfterOutputs(root) }), [{ "*": excused }]));
+  const after = judge(mergeRules(rulesAfterOutputs(root), [{ "*": excused }]));
 
   const unruled = judge({}, "inputs").changes.filter(isOneSidedKey);
   const hasOutputs = unruled.some(({ kind }) => kind === "delete");
@@ -142,7 +136,7 @@ function isOneSidedKey({ kind, steps, old }: Finding): boolean {
 const mayBeEquivalent = (finding: Finding): boolean =>
   finding.class === "real" && finding.reallyChanges !== "yes";
 
-const excusingRules = (findings: readonly Finding[]): PathRules =>
+const excusingRules = (findings: readonly Finding[]): Record<string, string[]> =>
   Object.fromEntries(findings.map(({ path }) => [withWildcards(path), ["computed", "write-only"]]));
 
 function predictedDiff(changes: readonly Finding[], wrapper: string): PredictedDiff {

@@ -4,41 +4,49 @@ import type { PathStep } from "../generated/types.js";
 import type { RuleNode } from "./plan.js";
 import { isOneOf, type Term } from "./terms.js";
 
-/** Keywords by path. */
-export type PathRules = Record<string, string[]>;
+type Entry = [path: string, keywords: string[]];
 
 /** The keywords under which `outputs()` stores a returned value whole, without naming the inputs inside it. */
 const storesWhole = isOneOf("one-or-many", "keys-case-insensitive");
 
 /** Returns the rules that generated code applies to a state without `_inputKeys`. */
-export const implementedRules = (root: RuleNode): PathRules =>
-  Object.fromEntries(rulesBelow(root, "", false));
+export const implementedRules = (root: RuleNode): string => ruleSetText(rulesBelow(root, "", false));
 
 /** The same for a state that `outputs()` wrote, in which a `write-only` value always equals its input. */
-export const rulesAfterOutputs = (root: RuleNode): PathRules =>
-  Object.fromEntries(rulesBelow(root, "", true));
+export const rulesAfterOutputs = (root: RuleNode): string => ruleSetText(rulesBelow(root, "", true));
 
-function rulesBelow(node: RuleNode, path: string, keepsInputs: boolean): [string, string[]][] {
+/** Unlike an object, the text can have two rules for one path. */
+function ruleSetText(entries: readonly Entry[]): string {
+  const members = entries.map((entry) => entry.map((part) => JSON.stringify(part)).join(":"));
+  return `{"*":{${members.join()}}}`;
+}
+
+function rulesBelow(node: RuleNode, path: string, keepsInputs: boolean): Entry[] {
   if (keepsInputs && [node, node.each].some((each) => each?.scope?.some(isOneOf("write-only")))) {
     return [[path || "*", ["ignore"]]];
   }
 
-  const keywords = keywordsOf(node);
+  const own = rulesOf(node).map((keywords): Entry => [path || "*", keywords]);
   const isOpaque = node.equality.some((term) => storesWhole(term) || term.name === "json");
   const below = childrenOf(node).flatMap(([segment, child]) =>
     rulesBelow(child, path + segment, keepsInputs && !isOpaque),
   );
-  return keywords.length === 0 ? below : [[path || "*", keywords], ...below];
+  return [...own, ...below];
 }
 
-function keywordsOf({ cost, scope, equality }: RuleNode): string[] {
+function rulesOf({ cost, scope, equality, blanks }: RuleNode): string[][] {
   const written = (term: Term) =>
     term.name === "default-of-empty" ? ["empty-is-missing", term.written] : term.written;
 
   // An empty scope means that its keyword is unsupported, but it still ends the inherited scope. Write it as
   // `ignore-remote`, which does only that between two documents.
   const scopeKeywords = scope?.length === 0 ? ["ignore-remote"] : (scope ?? []).flatMap(written);
-  return [...(cost === null ? [] : [cost]), ...scopeKeywords, ...equality.flatMap(written)];
+  const costAndScope = cost === null ? scopeKeywords : [cost, ...scopeKeywords];
+  const normalizers = equality.flatMap(written);
+
+  // In one rule with the scope, a normalizer such as `null-is-missing` would make a blank count as omitted.
+  const rules = blanks.length > 0 ? [[...costAndScope, ...normalizers]] : [costAndScope, normalizers];
+  return rules.filter((keywords) => keywords.length > 0);
 }
 
 export function childrenOf({

@@ -66,7 +66,7 @@ function addStateFeatures(features: Set<Feature>): void {
   if (hasAny("computedScope", "writeOnly")) features.add("excuses");
   if (hasAny("writeOnly", "oneOrMany", "ignoreKeyCase")) features.add("namesByRule");
   if (hasAny("pulumi")) features.add("nullUnset");
-  if (hasAny("order", "nullUnset")) features.add("arrangesNews");
+  if (hasAny("order", "nullUnset", "blanks")) features.add("arrangesNews");
 }
 
 /** Renders the nodes of a tree, and records the features that they need. */
@@ -160,13 +160,14 @@ class TreeWriter {
     }
   }
 
-  #putScope({ scope }: RuleNode, above: Above, put: Put) {
+  #putScope({ scope, blanks }: RuleNode, above: Above, put: Put) {
     if (scope === null) return;
     const optional = scope.find(isOneOf("optional"));
     const tests = scope.flatMap((term) => callOf(this.#language, term) ?? []);
     const patterns = scope.filter(isExtraKeys).flatMap(keyPatterns);
 
     put("scope", (tests.length > 0 || above.scope.length > 0) && listCode(this.#language, tests));
+    put("blanks", blanks.length > 0 && !above.isElement && this.#value(blanks));
     put("extraKeys", (patterns.length > 0 || above.scope.some(isExtraKeys)) && this.#value(patterns));
     if (patterns.length > 0) this.features.add("scope");
 

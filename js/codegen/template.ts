@@ -13,6 +13,7 @@ const RULE_FIELDS = [
   "pulumi",
   "ignoreChanges",
   "scope",
+  "blanks",
   "extraKeys",
   "optional",
   "block",

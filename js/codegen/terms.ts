@@ -15,7 +15,7 @@ export interface Term extends Pick<WordDescription, "name" | "kind"> {
 }
 
 /** A path pattern and its keywords. */
-export interface PatternRule {
+export interface PatternRule extends Pick<WrittenRule, "isFallback"> {
   /** The pattern as it is written. */
   path: string;
   steps: readonly PatternStep[];
@@ -27,9 +27,8 @@ export const isOneOf =
   ({ name }: Term) =>
     names.includes(name);
 
-export const patternRule = ({ path, steps, words }: WrittenRule): PatternRule => ({
-  path,
-  steps,
+export const patternRule = ({ words, ...rule }: WrittenRule): PatternRule => ({
+  ...rule,
   // Drop `secret`, which only affects display and needs no generated code.
   terms: withFilledEmpties(words.map(termOf).filter(({ name }) => name !== "secret")),
 });

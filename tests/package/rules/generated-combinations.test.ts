@@ -5,9 +5,11 @@ import { compare, type OldIs } from "whyreplace";
 import { LEFT } from "../../support/normalizers.js";
 import {
   actionOf,
+  applied,
   PROVIDER_LANGUAGES,
   type PreviewResult,
   type Props,
+  reread,
   type State,
   stored,
 } from "../../support/provider-calls.js";
@@ -76,6 +78,45 @@ const CASES: Case[] = [
       [{ a: 1.9 }, { a: "1.10" }, "update"],
       [{ a: "1.31" }, { a: 1.3 }, "replace"],
       [{ a: "1.30" }, { a: "1.3" }, "replace"],
+    ],
+  },
+  {
+    name: "a blank counts as omitted for a scope in the same rule",
+    rules: {
+      zone: ["computed", "null-is-missing", "immutable"],
+      tier: ['backend-default("x")', "empty-is-missing"],
+      pin: ["write-only", "null-is-missing"],
+      list: ["computed", "empty-is-missing"],
+      "items[*]": ["computed", "null-is-missing"],
+    },
+    pairs: [
+      [{ zone: "x" }, { zone: null }, "same"],
+      [{ zone: "x" }, { zone: "" }, "replace"],
+      [{ zone: null }, { zone: "x" }, "replace"],
+      [{ tier: "x" }, { tier: "" }, "same"],
+      [{ tier: "y" }, { tier: "" }, "update"],
+      [{ pin: null }, { pin: "x" }, "same"],
+      [{ pin: "x" }, { pin: null }, "update"],
+      [{ list: [1] }, { list: [] }, "update"],
+      [{ items: [1] }, { items: [null] }, "update"],
+    ],
+    lives: [
+      [applied({ zone: null }, { zone: "x" }), { zone: null }, "same"],
+      [reread(applied({ zone: null }, { zone: "x" }), { zone: "y" }), { zone: null }, "same"],
+      [applied({ zone: null }, { zone: "x" }), { zone: "x" }, "same"],
+      [applied({ zone: null }, { zone: "x" }), { zone: "y" }, "replace"],
+      [applied({ zone: "x" }, { zone: "x" }), { zone: null }, "update"],
+      [applied({ pin: null }, {}), { pin: null }, "same"],
+      [applied({ pin: null }, {}), { pin: "x" }, "update"],
+      [applied({ pin: "x" }, {}), { pin: null }, "update"],
+    ],
+  },
+  {
+    name: "a blank is set if the scope and the normalizer are in different rules",
+    rules: { "*": "empty-is-missing", pin: "write-only", zone: "computed" },
+    pairs: [
+      [{ pin: "" }, { pin: "p" }, "update"],
+      [{ zone: "x" }, { zone: null }, "update"],
     ],
   },
 ];
