@@ -48,6 +48,7 @@ export function treeTable(
 
   const { features } = writer;
   if (features.has("set") || features.has("keyed")) features.add("order");
+  if (features.has("set") || features.has("keyRules")) features.add("pairsByComparing");
   if (features.has("direction") || features.has("innerCost")) features.add("values");
   addStateFeatures(features);
 
@@ -112,6 +113,7 @@ class TreeWriter {
       node.equality.filter((term) => !(above.isElement && term.name === "null-is-missing")),
       put,
     );
+    put("keyRules", hasKeyRules(node, below) && this.#value(true));
 
     this.#putChildren(node, below, put);
     return fields;
@@ -219,6 +221,20 @@ type Put = (name: RuleField, code: string | false | undefined) => void;
 const isReshaping = isOneOf("one-or-many", "keys-case-insensitive");
 const isDefault = isOneOf("default", "default-of-empty");
 const isAbsence = (term: Term) => isDefault(term) || term.name === "null-is-missing";
+
+/** Whether a normalizer can make two keys equal although they are not the same scalar after normalizing. */
+const needsComparing = (term: Term) =>
+  [isRelation, isDefault, isReshaping, isOrder, isOneOf("json", "ref")].some((test) => test(term));
+
+/** Whether a keyed list has keys that may match only when they are compared under their rules. */
+function hasKeyRules({ equality, each }: RuleNode, { scope }: Above): boolean {
+  const names = equality.some(isOneOf("set")) ? [] : (equality.find(isOneOf("keyed"))?.arguments ?? []);
+  return names.some((name) => {
+    const key = each?.keys.get(String(name)) ?? each?.others;
+    const keyScope = key?.scope ?? each?.scope ?? scope.filter(isExtraKeys);
+    return keyScope.length > 0 || key?.equality.some(needsComparing);
+  });
+}
 
 /** Converts the globs of `ignore-keys` to regular expressions. */
 const keyPatterns = ({ name, arguments: globs }: Term) =>

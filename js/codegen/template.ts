@@ -23,6 +23,7 @@ const RULE_FIELDS = [
   "ignoreKeyCase",
   "set",
   "keyed",
+  "keyRules",
   "keys",
   "at",
   "named",
@@ -48,6 +49,8 @@ const FEATURES = [
   "absence",
   /** `set` or `keyed`. */
   "order",
+  /** A list whose elements are paired by comparing them. */
+  "pairsByComparing",
   /** `increase-only` or `decrease-only`. */
   "direction",
   /** A flat module's lists of properties with those costs. */

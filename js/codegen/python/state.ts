@@ -154,6 +154,11 @@ def partners_of(live: list[Any], given: list[Any]{{tree:, rule: dict[str, Any]}}
     if "keyed" in rule:  @keyed
         returned, keys = keys_of(live, rule), keys_of(given, rule)  @keyed
         if returned and keys and all(returned + keys):  @keyed
+            if rule.get("key_rules"):  @keyRules
+                matches = key_matcher(live, given, rule, compare)  @keyRules
+                olds, news = range(len(live)), range(len(given))  @keyRules
+                scores = [[1 if matches(i, j) else MISMATCH for j in news] for i in olds]  @keyRules
+                return paired_by_content(scores)  @keyRules
             return [keys.index(key) if key in keys else -1 for key in returned]  @keyed
   @keyed
     scores = [[likeness(item, each) for each in given] for item in live]  @!tree

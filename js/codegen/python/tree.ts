@@ -80,8 +80,8 @@ def compare(old: Any, new: Any, rule: dict[str, Any]) -> int:
         pairs = pair_keys(before, after, rule).values()
         return max((compare(*each) for each in pairs), default=SAME)
     if isinstance(before, list) and isinstance(after, list):
-        after = align(before, after, rule, compare)  @set
-        after = align(before, after, rule)  @keyed @!set
+        after = align(before, after, rule, compare)  @pairsByComparing
+        after = align(before, after, rule)  @keyed @!pairsByComparing
         actions = [SAME]
         for index, pair in enumerate(itertools.zip_longest(before, after, fillvalue=MISSING)):
             # No normalizer excuses a missing element.  @!itemScope
@@ -244,18 +244,44 @@ def respelled(old: dict[str, Any], new: dict[str, Any]) -> dict[str, Any]:
     spelling = {one: key for one, key in zip(news, new) if olds.count(one) == news.count(one) == 1}
     return {spelling.get(folded(key), key): old[key] for key in old}`,
   `
-def align(old: list[Any], new: list[Any], rule: dict[str, Any]) -> list[Any]:  @!set
-def align(  @set
-    old: list[Any], new: list[Any], rule: dict[str, Any], judge: Callable[..., int]  @set
-) -> list[Any]:  @set
+def align(old: list[Any], new: list[Any], rule: dict[str, Any]) -> list[Any]:  @!pairsByComparing
+def align(  @pairsByComparing
+    old: list[Any], new: list[Any], rule: dict[str, Any], judge: Callable[..., int]  @pairsByComparing
+) -> list[Any]:  @pairsByComparing
     """Move each new element of an unordered list to the index of its old counterpart."""
     if rule.get("set"):  @set
         return reorder(old, new, lambda i, j: judge(old[i], new[j], child(rule, i)) == SAME)  @set
+    if rule.get("key_rules"):  @keyRules
+        return reorder(old, new, key_matcher(old, new, rule, judge))  @keyRules
     if "keyed" in rule:  @keyed
         before, after = keys_of(old, rule), keys_of(new, rule)  @keyed
         if before and after:  @keyed
             return reorder(old, new, lambda i, j: before[i] != "" and before[i] == after[j])  @keyed
     return new`,
+  `
+def key_matcher(
+    old: list[Any], new: list[Any], rule: dict[str, Any], judge: Callable[..., int]
+) -> Callable[[int, int], bool]:
+    """Match elements by key, and compare the keys of up to 200 others under their rules."""
+    before, after = keys_of(old, rule), keys_of(new, rule)
+    shared = set(before) & set(after) - {""}
+    are_few = max(len(old), len(new)) - len(shared) <= 200
+    element = child({{excuses:{**rule, "names": None}}}{{!excuses:rule}}, 0)
+
+    def key_of(item: Any) -> dict[str, Any]:
+        return object_of(rule["keyed"], lambda name: member(item, name))
+
+    def matches(i: int, j: int) -> bool:
+        if not before or not after:
+            return False
+        if before[i] in shared or after[j] in shared:
+            return before[i] == after[j]
+        if not (are_few and key_of(old[i]) and key_of(new[j])):
+            return False
+        pairs = pair_keys(key_of(old[i]), key_of(new[j]), element).values()
+        return all(judge(*each) == SAME for each in pairs)
+
+    return matches`,
   `
 def reorder(old: list[Any], new: list[Any], matches: Callable[[int, int], bool]) -> list[Any]:
     """Pair as many matching elements as possible. The others take the places that remain."""

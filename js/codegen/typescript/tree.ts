@@ -62,6 +62,7 @@ type Rule = {
   ignoreKeyCase?: boolean;  @ignoreKeyCase
   set?: boolean;  @set
   keyed?: string[];  @keyed
+  keyRules?: boolean;  @keyRules
   /** The rules for named keys, for list elements, and for all other children. */
   keys?: Record<string, Rule>;
   at?: Record<number, Rule>;  @at
@@ -298,11 +299,30 @@ function align(old: unknown[], now: unknown[], rule: Rule): unknown[] {
   if (rule.set) {  @set
     return reorder(old, now, (i, j) => compare(old[i], now[j], child(rule, i)) === SAME);  @set
   }  @set
+  if (rule.keyRules) return reorder(old, now, keyMatcher(old, now, rule));  @keyRules
   if (rule.keyed) {  @keyed
     const [before, after] = [keysOf(old, rule), keysOf(now, rule)];  @keyed
     return reorder(old, now, (i, j) => Boolean(before[i]) && before[i] === after[j]);  @keyed
   }  @keyed
   return now;
+}`,
+  `
+/** Match elements by key, and compare the keys of up to 200 others under their rules. */
+function keyMatcher(old: unknown[], now: unknown[], rule: Rule): (i: number, j: number) => boolean {
+  const [before, after] = [keysOf(old, rule), keysOf(now, rule)];
+  const isOldLeft = before.map((key) => key === "" || !after.includes(key));
+  const isNewLeft = after.map((key) => key === "" || !before.includes(key));
+  const areFew = [isOldLeft, isNewLeft].every((side) => side.filter(Boolean).length <= 200);
+
+  const element = child({{excuses:{ ...rule, names: undefined }}}{{!excuses:rule}}, 0);
+  const keyOf = (item: unknown) =>
+    isObject(item) ? objectOf(rule.keyed ?? [], (name) => member(item, name)) : {};
+  return (i, j) => {
+    if (!isOldLeft[i] || !isNewLeft[j]) return Boolean(before[i]) && before[i] === after[j];
+    if (!areFew) return false;
+    const [one, other] = [keyOf(old[i]), keyOf(now[j])];
+    return !isEmpty(one) && !isEmpty(other) && compareKeys(one, other, element).size === 0;
+  };
 }`,
   `
 /** Pair as many matching elements as possible. The others take the places that remain. */

@@ -26,6 +26,13 @@ interface Case {
   lives?: [olds: State, news: Props, action: Action][];
 }
 
+const PORTS = [
+  { port: 1, via: "tcp" },
+  { port: 2, via: "tcp" },
+];
+const ports = (count: number) => Array.from({ length: count }, (_, port) => ({ port }));
+const overTcp = (count: number) => ports(count).map((each) => ({ ...each, via: "tcp" }));
+
 const CASES: Case[] = [
   {
     name: "a default passes through the normalizers before it",
@@ -117,6 +124,58 @@ const CASES: Case[] = [
     pairs: [
       [{ pin: "" }, { pin: "p" }, "update"],
       [{ zone: "x" }, { zone: null }, "update"],
+    ],
+  },
+  {
+    name: "the keys of a keyed list are compared under their own rules",
+    rules: {
+      a: "keyed(port, via)",
+      "a[*].port": "immutable",
+      "a[*].via": 'default("tcp")',
+      "a[*].pin": "write-only",
+      b: "keyed(path)",
+      "b[*].path": ["path-suffix", "immutable"],
+    },
+    pairs: [
+      [{ a: PORTS }, { a: [{ port: 2 }, { port: 1 }] }, "same"],
+      [{ a: PORTS }, { a: [{ port: 2, note: 1 }, { port: 1 }] }, "update"],
+      [{ a: PORTS }, { a: [{ port: 3 }, { port: 1 }] }, "replace"],
+      [{ a: overTcp(200) }, { a: ports(200).reverse() }, "same"],
+      [{ a: overTcp(201) }, { a: ports(201).reverse() }, "replace"],
+      [{ b: [{ path: "p/y" }, { path: "p/z" }] }, { b: [{ path: "z" }, { path: "y" }] }, "same"],
+    ],
+    lives: [
+      [
+        applied({ a: [{ port: 2, pin: 1 }, { port: 1 }] }, { a: PORTS }),
+        { a: [{ port: 2, pin: 1 }, { port: 1 }] },
+        "same",
+      ],
+      [
+        applied({ a: [{ port: 2, pin: 1 }, { port: 1 }] }, { a: PORTS }),
+        { a: [{ port: 2, pin: 2 }, { port: 1 }] },
+        "update",
+      ],
+    ],
+  },
+  {
+    name: "an omitted key field does not take another element's partner",
+    rules: { a: "keyed(port, via)", "a[*].via": "computed", "a[*].name": "immutable" },
+    pairs: [
+      [
+        {
+          a: [
+            { port: 53, via: "udp", name: "u" },
+            { port: 53, via: "tcp", name: "t" },
+          ],
+        },
+        {
+          a: [
+            { port: 53, name: "t" },
+            { port: 53, via: "udp", name: "u" },
+          ],
+        },
+        "same",
+      ],
     ],
   },
 ];
