@@ -6,9 +6,6 @@ import { isOneOf, type Term } from "./terms.js";
 
 type Entry = [path: string, keywords: string[]];
 
-/** The keywords under which `outputs()` stores a returned value whole, without naming the inputs inside it. */
-const storesWhole = isOneOf("one-or-many", "keys-case-insensitive");
-
 /** Returns the rules that generated code applies to a state without `_inputKeys`. */
 export const implementedRules = (root: RuleNode): string => ruleSetText(rulesBelow(root, "", false));
 
@@ -27,7 +24,7 @@ function rulesBelow(node: RuleNode, path: string, keepsInputs: boolean): Entry[]
   }
 
   const own = rulesOf(node).map((keywords): Entry => [path || "*", keywords]);
-  const isOpaque = node.equality.some((term) => storesWhole(term) || term.name === "json");
+  const isOpaque = node.equality.some(isOneOf("one-or-many", "keys-case-insensitive", "json"));
   const below = childrenOf(node).flatMap(([segment, child]) =>
     rulesBelow(child, path + segment, keepsInputs && !isOpaque),
   );
@@ -72,7 +69,14 @@ export function childrenOf({
 /** Whether a path leads into a value that `outputs()` stores whole because of a rule. */
 export function isInWholeValue(node: RuleNode | null, [step, ...rest]: readonly PathStep[]): boolean {
   if (node === null || step === undefined) return false;
-  if (node.equality.some(storesWhole)) return true;
+  if (node.equality.some(isOneOf("keys-case-insensitive"))) return true;
+
+  if (node.equality.some(isOneOf("one-or-many"))) {
+    // A path has no index only if both documents have a single object, whose inputs the state names.
+    if (typeof step !== "string") return true;
+    const element = node.single ?? (node.keys.size > 0 || node.others ? null : node.each);
+    if (element !== null) return isInWholeValue(element, [step, ...rest]);
+  }
 
   if (typeof step === "string") return isInWholeValue(node.keys.get(step) ?? node.others, rest);
   const atIndex = typeof step === "number" ? node.at.get(step) : undefined;

@@ -28,6 +28,8 @@ export interface RuleNode {
   /** All other elements, and all other keys. */
   each: RuleNode | null;
   others: RuleNode | null;
+  /** Under `one-or-many`, a single object, if there are rules both for its keys and for elements. */
+  single: RuleNode | null;
 }
 
 /** Keywords that generated code does not implement exactly. */
@@ -122,15 +124,18 @@ class Planner {
       this.#omit(rule, unorderedTerms, UNORDERED);
     }
 
+    const childOf = (rules: readonly OpenRule[], last: PatternStep) => {
+      if (rules.length === 0) return null;
+      const isInKeyedElement = reached.isInKeyedElement || equality.some(isOneOf("keyed"));
+      return this.nodeOf(rules, { last, isInKeyedElement, inheritedCost: cost ?? reached.inheritedCost });
+    };
     const childAt = (last: PatternStep, name?: string) => {
       const rules = further.flatMap((open) => {
         const selected = selectedName(open, equality);
         if (selected === undefined) return advance(open, last, equality);
         return selected === name ? { ...open, ahead: open.ahead.slice(1) } : [];
       });
-      if (rules.length === 0) return null;
-      const isInKeyedElement = reached.isInKeyedElement || equality.some(isOneOf("keyed"));
-      return this.nodeOf(rules, { last, isInKeyedElement, inheritedCost: cost ?? reached.inheritedCost });
+      return childOf(rules, last);
     };
     const names = new Set(further.flatMap((open) => selectedName(open, equality) ?? []));
     const namedChildren = <Name>(steps: PatternStep[], nameOf: (step: PatternStep) => Name) =>
@@ -149,6 +154,7 @@ class Planner {
       named: new Map([...names].map((name) => [name, childAt(ELEMENT, name) as RuleNode])),
       each: childAt(ELEMENT),
       others: childAt(ANY),
+      single: childOf(singleObjectRules(further, equality), ELEMENT),
     };
   }
 
@@ -253,6 +259,27 @@ function selectedName({ rule, ahead }: OpenRule, equality: readonly Term[]): str
   return member === key ? name : undefined;
 }
 
+/**
+ * Merges the rules that reach the keys of a single object with and without an index. `a.kind` precedes
+ * `a[*].kind`, which precedes `a.*`. Returns none unless there are rules of both kinds.
+ */
+function singleObjectRules(further: readonly OpenRule[], equality: readonly Term[]): OpenRule[] {
+  if (!equality.some(isOneOf("one-or-many"))) return [];
+
+  const isWildcard = (step: PatternStep | undefined) => step === ANY || step === SOME_KEYS;
+  const isDirect = ({ ahead: [step] }: OpenRule) => isKey(step) || isWildcard(step);
+  const indexed = further.filter((open) => !isDirect(open)).flatMap((open) => advance(open, 0, equality));
+  const direct = further
+    .filter(isDirect)
+    .map((open) => ({ ...open, isPartial: open.isPartial || hasOption(open) }));
+  if (indexed.length === 0 || direct.length === 0) return [];
+
+  const hasWildcard = ({ rule }: OpenRule) => rule.steps.some(isWildcard);
+  return [...direct.filter((open) => !hasWildcard(open)), ...indexed, ...direct.filter(hasWildcard)];
+}
+
+const hasOption = ({ rule }: OpenRule) => rule.terms.some(({ family }) => family === "option");
+
 /** Advances a rule to the child `last`, where a wildcard stands for the children that no rule names. */
 function advance(open: OpenRule, last: PatternStep, equality: readonly Term[]): OpenRule[] {
   const [step, ...ahead] = open.ahead;
@@ -262,9 +289,7 @@ function advance(open: OpenRule, last: PatternStep, equality: readonly Term[]): 
   const isPossible = isElement ? step === SOME_ELEMENTS || isUnordered : step === SOME_KEYS;
   // Options do not reach into embedded documents, or into a value that is wrapped in a list, so a rule with
   // an option matches only partially there.
-  const isBeyondReach =
-    equality.some(isOneOf("json", "one-or-many")) &&
-    open.rule.terms.some(({ family }) => family === "option");
+  const isBeyondReach = equality.some(isOneOf("json", "one-or-many")) && hasOption(open);
   const isPartial = open.isPartial || !isExact || isBeyondReach;
   return isExact || isPossible ? [{ rule: open.rule, ahead, isPartial }] : [];
 }

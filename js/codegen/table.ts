@@ -132,12 +132,20 @@ class TreeWriter {
       });
       return members.length > 0 && objectCode(this.#language, members);
     };
+    const [indexed, selected] = [named(node.at, true, each), named(node.named, true, each)];
 
     put("keys", named(node.keys, false, others));
-    put("at", named(node.at, true, each));
-    put("named", named(node.named, true, each));
+    put("at", indexed);
+    put("named", selected);
     put("each", each !== others && each);
     put("others", others !== "{}" && others);
+
+    const hasElementRules = each !== "{}" || indexed || selected;
+    if (hasElementRules && node.equality.some(isOneOf("one-or-many"))) {
+      this.features.add("singleValues");
+      const hasDirectRules = node.keys.size > 0 || node.others !== null;
+      put("single", hasDirectRules && code(node.single, true));
+    }
   }
 
   #putCost({ cost, flags, options, equality }: RuleNode, above: Above, put: Put) {

@@ -29,6 +29,7 @@ const RULE_FIELDS = [
   "named",
   "each",
   "others",
+  "single",
 ] as const;
 
 /** The fields of a generated rule. */
@@ -43,6 +44,8 @@ const FEATURES = [
   /** A flat module's list of computed properties, and the same keyword in a tree. */
   "computed",
   "computedScope",
+  /** A value under `one-or-many` that has rules for its elements. */
+  "singleValues",
   /** A scope keyword for list elements. */
   "itemScope",
   /** A normalizer that adds or removes keys. */

@@ -75,6 +75,13 @@ def compare(old: Any, new: Any, rule: dict[str, Any]) -> int:
         rule = {**rule, "pulumi": False}  # In embedded JSON, None is a value.  @pulumi @json
     if isinstance(old, str) and isinstance(rule.get("names"), (dict, list)) and rule["names"]:  @json @excuses
         rule = {**rule, "names": True}  # The state does not name the inputs inside a JSON string.  @json @excuses
+    # The state names the inputs of a single object, but not those of a list in its place.  @oneOrMany @excuses
+    is_named = isinstance(rule.get("names"), dict) and rule["names"]  @oneOrMany @excuses
+    if rule.get("one_or_many") and has_items and is_named:  @oneOrMany @excuses
+        rule = {**rule, "names": [rule["names"]] if isinstance(old, dict) else True}  @oneOrMany @excuses
+    are_objects = isinstance(before, dict) and isinstance(after, dict)  @singleValues
+    if rule.get("one_or_many") and (are_objects or is_single(before) and is_single(after)):  @singleValues
+        return compare(before, after, as_element(rule, after, before))  @singleValues
     if isinstance(before, dict) and isinstance(after, dict):
         before = respelled(before, after) if rule.get("ignore_key_case") else before  @ignoreKeyCase
         pairs = pair_keys(before, after, rule).values()
@@ -364,6 +371,20 @@ def names_at(rule: dict[str, Any], step: Any) -> Any:
         return None
     inner = member(names, step)
     return {} if inner is MISSING else inner`,
+  `
+def is_single(value: Any) -> bool:
+    return not (isinstance(value, list) or value in (MISSING, None, "", {}) or is_unknown(value))`,
+  `
+def as_element(rule: dict[str, Any], *{{!named,!single:_}}values: Any) -> dict[str, Any]:
+    """Return the rule for single values as the only element of a list."""
+    own = own_rule({{named:for_items(rule, *values)}}{{!named:rule}}, 0)
+    if any(isinstance(value, dict) for value in values):  @single
+        own = rule.get("single", own)  @single
+    if not own:
+        return {**rule, "one_or_many": False}
+
+    # It inherits as a key does, because no list ends the scope.  @scope
+    return child({**rule, "keys": {"only": own}}, "only"){{excuses: | {"names": rule.get("names")}}}`,
   `
 def for_items(rule: dict[str, Any], *items: Any) -> dict[str, Any]:
     """Return a list's rule for an element that a rule may select by its key."""

@@ -69,6 +69,8 @@ type Rule = {
   named?: Record<string, Rule>;  @named
   each?: Rule;
   others?: Rule;
+  /** The rule for a single object as an element. If it is empty, only keys and others apply. */  @single
+  single?: Rule;  @single
   /** This value's part of _inputKeys. Undefined if the state does not name the inputs here. */  @excuses
   names?: unknown;  @excuses
   inheritsCost?: boolean;  @computedScope
@@ -112,6 +114,13 @@ function compare(old: unknown, now: unknown, rule: Rule): number {
   if (typeof old === "string" && isContainer(rule.names) && !isEmpty(rule.names)) {  @json @excuses
     rule = { ...rule, names: true };  @json @excuses
   }  @json @excuses
+  // The state names the inputs of a single object, but not those of a list in its place.  @oneOrMany @excuses
+  if (areLists && isObject(rule.names) && !isEmpty(rule.names)) {  @oneOrMany @excuses
+    rule = { ...rule, names: isObject(old) ? [rule.names] : true };  @oneOrMany @excuses
+  }  @oneOrMany @excuses
+  if (rule.oneOrMany && (values.every(isSingle) || values.every(isObject))) {  @singleValues
+    return compare(before, after, asElement(rule, after, before));  @singleValues
+  }  @singleValues
   if (isObject(before) && isObject(after)) {
     const actions = compareKeys(before, after, rule);  @!ignoreKeyCase
     const matched = rule.ignoreKeyCase ? respelled(before, after) : before;  @ignoreKeyCase
@@ -410,6 +419,22 @@ function namesAt(rule: Rule, step: Key): unknown {
   const names = member(rule.names, step);
   if (names === null || !{{writeOnly:(isOwnInput || }}isContainer(rule.names){{writeOnly:)}}) return undefined;
   return names ?? {};
+}`,
+  `
+function isSingle(value: unknown): boolean {
+  return !Array.isArray(value) && !isEmpty(value) && !isUnknown(value);
+}`,
+  `
+/** Return the rule for single values as the only element of a list. */
+function asElement(rule: Rule, ...{{!named,!single:_}}values: unknown[]): Rule {
+  {{single:let}}{{!single:const}} own = ownRule({{named:forItems(rule, ...values)}}{{!named:rule}}, 0);
+  if (values.some(isObject)) own = rule.single ?? own;  @single
+  if (isEmpty(own)) return { ...rule, oneOrMany: false };
+
+  // It inherits as a key does, because no list ends the scope.  @scope
+  const element = child({ ...rule, keys: { only: own } }, "only");  @excuses
+  return { ...element, names: rule.names };  @excuses
+  return child({ ...rule, keys: { only: own } }, "only");  @!excuses
 }`,
   `
 /** Return a list's rule for an element that a rule may select by its key. */

@@ -33,6 +33,8 @@ const PORTS = [
 const ports = (count: number) => Array.from({ length: count }, (_, port) => ({ port }));
 const overTcp = (count: number) => ports(count).map((each) => ({ ...each, via: "tcp" }));
 
+const DISK = applied({ a: { kind: 1, tier: 1, pin: 1 } }, { a: { kind: 1, tier: 1, id: 7 } });
+
 const CASES: Case[] = [
   {
     name: "a default passes through the normalizers before it",
@@ -176,6 +178,72 @@ const CASES: Case[] = [
         },
         "same",
       ],
+    ],
+  },
+  {
+    name: "the rules for elements apply to single scalars",
+    rules: {
+      a: ["one-or-many", "immutable"],
+      "a[*]": "case-insensitive",
+      size: "one-or-many",
+      "size[*]": ["quantity", "increase-only"],
+      version: ["one-or-many", "version-prefix", "increase-only"],
+    },
+    pairs: [
+      [{ a: "x" }, { a: "X" }, "same"],
+      [{ a: "x" }, { a: "y" }, "replace"],
+      [{ size: "1Gi" }, { size: "2Gi" }, "update"],
+      [{ size: "2Gi" }, { size: "1Gi" }, "replace"],
+      [{ version: "14.9" }, { version: "14.10" }, "update"],
+    ],
+  },
+  {
+    name: "the rules for elements apply to single objects",
+    rules: {
+      a: "one-or-many",
+      "a[*].kind": "immutable",
+      "a[*].id": ["computed", "immutable"],
+      "a[*].tier": "computed",
+      "a[*].pin": "write-only",
+    },
+    pairs: [
+      [{ a: { kind: 1 } }, { a: { kind: 2 } }, "replace"],
+      [{ a: { kind: 1, id: 1 } }, { a: { kind: 1 } }, "same"],
+      [{ a: { id: 1 } }, { a: {} }, "same"],
+      [{ a: { tier: [1, 2] } }, { a: { tier: [1] } }, "update"],
+    ],
+    lives: [
+      [DISK, { a: { kind: 1, tier: 1, pin: 1 } }, "same"],
+      [DISK, { a: [{ kind: 1, tier: 1, pin: 1, id: 7 }] }, "same"],
+      [DISK, { a: { kind: 1, tier: 1, pin: 2 } }, "update"],
+      [DISK, { a: [{ kind: 1, tier: 1, pin: 2 }] }, "update"],
+      [DISK, { a: { kind: 1, pin: 1 } }, "update"],
+      [DISK, { a: { kind: 2, tier: 1, pin: 1 } }, "replace"],
+      [reread(DISK, { a: { kind: 1, tier: 1, id: 7 } }), { a: { kind: 1, tier: 1, pin: 2 } }, "update"],
+      [reread(DISK, { a: [{ kind: 1, tier: 1, id: 7 }] }), { a: { kind: 1, tier: 1, pin: 1 } }, "same"],
+      [applied({ a: { pin: 1 } }, { a: { pin: "****" } }), { a: { pin: 1 } }, "same"],
+      [applied({ a: { kind: 1 } }, {}), { a: { kind: 1, pin: 1 } }, "update"],
+    ],
+  },
+  {
+    name: "a rule without the index takes precedence only if it names the key",
+    rules: {
+      "*.*": "string",
+      a: ["one-or-many", "computed"],
+      "a.kind": "mutable",
+      "a[*].kind": "immutable",
+      "a[*].ttl": ["duration", "immutable"],
+      disk: "one-or-many",
+      "disk.*": "ignore",
+      "disk.size": ["optional", "immutable"],
+    },
+    pairs: [
+      [{ a: { kind: 1 } }, { a: { kind: 2 } }, "update"],
+      [{ a: [{ kind: 1 }] }, { a: { kind: 2 } }, "replace"],
+      [{ a: { ttl: "1h0m0s", port: "80", id: 1 } }, { a: { ttl: "1h", port: 80 } }, "same"],
+      [{ a: "80" }, { a: 80 }, "same"],
+      [{ disk: { size: 1, status: "ok" } }, { disk: { size: 1 } }, "same"],
+      [{ disk: { size: 1, status: "ok" } }, { disk: { size: 2 } }, "replace"],
     ],
   },
 ];
