@@ -50,6 +50,7 @@ export function treeTable(
   if (features.has("set") || features.has("keyed")) features.add("order");
   if (features.has("set") || features.has("keyRules")) features.add("pairsByComparing");
   if (features.has("direction") || features.has("innerCost")) features.add("values");
+  addMemberFeatures(features);
   addStateFeatures(features);
 
   const inherited = INHERITED.filter((name) => name === "cost" || features.has(name)).map(language.field);
@@ -59,6 +60,14 @@ export function treeTable(
     EXCUSES: [...writer.excuses].sort().join(", "),
   };
   return { features, slots, constants: [] };
+}
+
+/** Adds what the walk over a value that changes as a whole needs for a tree's keywords. */
+function addMemberFeatures(features: Set<Feature>): void {
+  const hasAny = (...names: Feature[]) => names.some((name) => features.has(name));
+  if (!features.has("innerCost")) return;
+  if (hasAny("unset", "optional", "extraKeys", "pulumi")) features.add("absentMembers");
+  if (hasAny("absentMembers", "scope", "direction")) features.add("memberChange");
 }
 
 /** Adds what the functions that write and narrow a state need for a tree's keywords. */

@@ -63,6 +63,10 @@ const FEATURES = [
   "unset",
   /** A cost below a top-level property. */
   "innerCost",
+  /** A keyword that makes a member of an added or removed block equal to none. */
+  "absentMembers",
+  /** That, or another keyword under which it matters whether a member is added or removed. */
+  "memberChange",
   /** A cost that depends on the values. */
   "values",
   /** The keyword `write-only`, and that or `computed` in a tree. */

@@ -146,11 +146,10 @@ def action_for(old: Any, new: Any, rule: dict[str, Any]) -> int:
     replaces |= rule.get("replace_on_changes", False)  @replaceOnChanges
     if rule.get("cost") in ("increase-only", "decrease-only"):  @direction
         replaces |= not is_allowed(old, new, rule)  @direction
-    if not (is_unknown(old) or is_unknown(new)):  @innerCost @unset
-        old, new = without_unset(old, rule), without_unset(new, rule)  @innerCost @unset
-    allowed = "increase-only" if old is MISSING else "decrease-only" if new is MISSING else None  @innerCost @direction
-    replaces |= has_immutable(old, rule, allowed) or has_immutable(new, rule, allowed)  @innerCost @direction
-    replaces |= has_immutable(old, rule) or has_immutable(new, rule)  @innerCost @!direction
+    change = change_of(old, new)  @memberChange
+    # If the state names its inputs, no scope excuses an added one.  @innerCost @excuses
+    rule = {**rule, "names": {} if change == "added" and rule.get("names") is not None else None}  @innerCost @excuses
+    replaces |= has_immutable(old, rule{{memberChange:, change}}) or has_immutable(new, rule{{memberChange:, change}})  @innerCost
     return REPLACE if replaces else UPDATE  @!unique
     return UPDATE if not replaces else DELETE_FIRST if rule.get("unique") else REPLACE  @unique`,
   `
@@ -183,42 +182,61 @@ def version_steps(old: list[str], new: list[str], has_number: bool) -> list[floa
     # A number may have lost a zero, as 1.30 does, so read it as a decimal too.
     return [first, float(".".join(new[:2])) - float(".".join(old[:2]))] if has_number else [first]`,
   `
-def has_immutable(value: Any, rule: dict[str, Any]) -> bool:  @!direction
-def has_immutable(value: Any, rule: dict[str, Any], allowed: Any) -> bool:  @direction
+def change_of(old: Any, new: Any) -> str:
+    """Return what happens to the members of a value that changes as a whole."""
+    empty = (MISSING, None, "", [], {})
+    if old in empty:
+        return "added"
+    if new in empty:
+        return "removed"
+    return "unknown" if is_unknown(old) or is_unknown(new) else "edited"`,
+  `
+def has_immutable(value: Any, rule: dict[str, Any]{{memberChange:, change: str}}) -> bool:
     """Check whether a value that changes as a whole contains one that cannot be updated."""
-    value = convert(value, rule) if isinstance(value, str) else value  @json
-    indexes = range(len(value)) if isinstance(value, list) else []
-    steps = value if isinstance(value, dict) else indexes
-    parts = [(value[step], own_rule(rule, step)) for step in steps]  @!named
-    parts = [(value[step], own_rule(for_items(rule, value[step]), step)) for step in steps]  @named
-    is_single = not (value is MISSING or is_unknown(value) or isinstance(value, (list, str)))  @oneOrMany
-    if rule.get("one_or_many") and is_single:  @oneOrMany
-        parts.append((value, own_rule(rule, 0)))  @oneOrMany
-    for part, own in parts:
-        is_immutable = own.get("cost") == "immutable"  @!direction
-        is_immutable = own.get("cost") not in (None, "mutable", allowed)  @direction
-        if "default" in own and "cost" in own and allowed:  @default
-            old, new = (MISSING, part) if allowed == "increase-only" else (part, MISSING)  @default
-            is_immutable = not is_allowed(old, new, own)  @default
-        is_immutable = is_immutable and not is_unset(part, own)  @optional
-        if is_immutable or has_immutable(part, own):  @!direction
-        if is_immutable or has_immutable(part, own, allowed):  @direction
+    for part, own, {{!absentMembers:_}}key in parts_of(value, rule):
+        if key is not None:  @absentMembers
+            if own["pulumi"] and part is None and change in ("added", "removed"):  @pulumi
+                continue  @pulumi
+            if change != "unknown" and is_missing(part, own):  @unset
+                continue  @unset
+            if change == "removed" and is_unset(part, own):  @optional
+                continue  @optional
+            # A pattern for every key also takes the user's keys.  @extraKeys
+            if change == "removed" and is_extra(key, rule) and not is_extra("", rule):  @extraKeys
+                continue  @extraKeys
+        if change == "added" and is_excused(MISSING, part, own):  @scope
+            continue  @scope
+        if change == "removed" and is_excused(part, MISSING, own):  @scope
+            continue  @scope
+  @memberChange
+        replaces = own["cost"] == "immutable"  @!direction
+        allowed = {"added": "increase-only", "removed": "decrease-only"}.get(change)  @direction
+        replaces = own["cost"] not in ("mutable", allowed)  @direction
+        if allowed and own["cost"] != "mutable" and "default" in own:  @default
+            old, new = (MISSING, part) if change == "added" else (part, MISSING)  @default
+            replaces = not is_allowed(old, new, own)  @default
+        if {{optional:(}}replaces{{optional: and not is_unset(part, own))}} or has_immutable(part, own{{memberChange:, change}}):
             return True
     return False`,
   `
-def without_unset(value: Any, rule: dict[str, Any]) -> Any:
-    """Drop the members that equal a missing one."""
+def parts_of(value: Any, rule: dict[str, Any]) -> list[tuple[Any, dict[str, Any], Any]]:
+    """Return the elements or members of a value. They inherit neither its cost nor its scope."""
+    rule = {**rule, "cost": "mutable"}  @!scope
+    rule = {**rule, "cost": "mutable", "scope": []}  @scope
+    rule["pulumi"] &= parsed(value) is value  @pulumi @json
+    value = convert(value, rule) if isinstance(value, str) else value  @json
+    if rule.get("one_or_many") and is_single(value):  @singleValues
+        return [(value, as_element(rule, value), None)]  @singleValues
     if isinstance(value, list):
-        return [without_unset(item, own_rule(rule, index)) for index, item in enumerate(value)]
-    if not isinstance(value, dict):
-        return value
-    inner = {key: own_rule(rule, key) for key in value}
-    present = [key for key in value if not is_missing(value[key], inner[key])]
-    return {key: without_unset(value[key], inner[key]) for key in present}`,
+        return [(item, child({{named:for_items(rule, item)}}{{!named:rule}}, at), None) for at, item in enumerate(value)]
+    members = value.items() if isinstance(value, dict) else []
+    return [(part, child(rule, key), key) for key, part in members]`,
   `
 def is_missing(value: Any, rule: dict[str, Any]) -> bool:
     """Check whether the normalizers make a value equal to a missing one."""
-    if value in (None, "", [], {}) and any(holds(MISSING, value) for holds in rule.get("same", [])):  @same
+    if isinstance(value, (dict, list)) and value:  @same
+        return False  @same
+    if any(holds(MISSING, value) for holds in rule.get("same", [])):  @same
         return True  @same
     return is_same(convert(value, rule), convert(MISSING, rule))  @form
     return value is MISSING  @!form`,

@@ -183,16 +183,15 @@ function actionFor({{!values:_}}old: unknown, {{!values,!computedScope:_}}now: u
   const isInImmutable = rule.inheritsCost && rule.cost === "immutable";  @computedScope
   const isComputedInput = rule.names !== undefined && rule.scope?.includes(computed);  @computedScope
   if (isOmitted && isComputedInput && !isInImmutable) return UPDATE;  @computedScope
-  if (![old, now].some(isUnknown)) [old, now] = [withoutUnset(old, rule), withoutUnset(now, rule)];  @innerCost @unset
-  let allowed = "mutable";  @innerCost @direction
-  if (old === undefined) allowed = "increase-only";  @innerCost @direction
-  else if (now === undefined) allowed = "decrease-only";  @innerCost @direction
+  const change = changeOf(old, now);  @memberChange
+  // If the state names its inputs, no scope excuses an added one.  @innerCost @excuses
+  const names = change === "added" && rule.names !== undefined ? {} : undefined;  @innerCost @excuses
   const replaces = rule.cost === "immutable";  @!replaceOnChanges @!values
   const replaces = rule.cost === "immutable" || rule.replaceOnChanges;  @replaceOnChanges @!values
   const replaces =  @values
     (rule.cost?.endsWith("-only") && !isAllowed(old, now, rule)) ||  @direction
-    hasImmutable(old, rule{{direction:, allowed}}) ||  @innerCost
-    hasImmutable(now, rule{{direction:, allowed}}) ||  @innerCost
+    hasImmutable(old, {{excuses:{ ...rule, names }}}{{!excuses:rule}}{{memberChange:, change}}) ||  @innerCost
+    hasImmutable(now, {{excuses:{ ...rule, names }}}{{!excuses:rule}}{{memberChange:, change}}) ||  @innerCost
     rule.replaceOnChanges ||  @replaceOnChanges @values
     rule.cost === "immutable";  @values
   return replaces ? REPLACE : UPDATE;  @!unique
@@ -230,44 +229,54 @@ function versionSteps(old: string, now: string, hasNumber: boolean): number[] {
   return hasNumber ? [first, parseFloat(now) - parseFloat(old)] : [first];
 }`,
   `
+/** Return what happens to the members of a value that changes as a whole. */
+function changeOf(old: unknown, now: unknown): string {
+  if (isEmpty(old)) return "added";
+  if (isEmpty(now)) return "removed";
+  return isUnknown(old) || isUnknown(now) ? "unknown" : "edited";
+}`,
+  `
 /** Check whether a value that changes as a whole contains one that cannot be updated. */
-function hasImmutable(value: unknown, rule: Rule): boolean {  @!direction
-function hasImmutable(value: unknown, rule: Rule, allowed: string): boolean {  @direction
-  if (typeof value === "string") value = convert(value, rule);  @json
-  const parts: [Key, unknown][] = Array.isArray(value)
-    ? [...value.entries()]
-    : Object.entries(isObject(value) ? value : {});
-  if (rule.oneOrMany && value !== undefined && typeof value !== "string" && !Array.isArray(value)) {  @oneOrMany
-    parts.push([0, value]);  @oneOrMany
-  }  @oneOrMany
-  return parts.some(([step, part]) => {
-    const own = ownRule(rule, step);  @!named
-    const own = ownRule(forItems(rule, part), step);  @named
-    if (own.default !== undefined && own.cost !== undefined && allowed !== "mutable") {  @default
-      const [old, now] = allowed === "increase-only" ? [undefined, part] : [part, undefined];  @default
-      return !isAllowed(old, now, own);  @default
+function hasImmutable(value: unknown, rule: Rule{{memberChange:, change: string}}): boolean {
+  return partsOf(value, rule).some(([part, own{{absentMembers:, key}}]) => {
+    if (key !== undefined) {  @absentMembers
+      if (own.pulumi && part === null && ["added", "removed"].includes(change)) return false;  @pulumi
+      if (change !== "unknown" && isMissing(part, own)) return false;  @unset
+      if (change === "removed" && isUnset(part, own)) return false;  @optional
+      // A pattern for every key also takes the user's keys.  @extraKeys
+      if (change === "removed" && isExtra(key, rule) && !isExtra("", rule)) return false;  @extraKeys
+    }  @absentMembers
+    if (change === "added" && isExcused(undefined, part, own)) return false;  @scope
+    if (change === "removed" && isExcused(part, undefined, own)) return false;  @scope
+  @memberChange
+    const replaces = own.cost === "immutable";  @!direction
+    const allowed = change === "added" ? "increase-only" : change === "removed" && "decrease-only";  @direction
+    {{default:let}}{{!default:const}} replaces = own.cost !== "mutable" && own.cost !== allowed;  @direction
+    if (own.cost !== "mutable" && own.default !== undefined) {  @default
+      if (change === "added") replaces = !isAllowed(undefined, part, own);  @default
+      if (change === "removed") replaces = !isAllowed(part, undefined, own);  @default
     }  @default
-    const isImmutable = own.cost === "immutable";  @!direction
-    const isImmutable = ![undefined, "mutable", allowed].includes(own.cost);  @direction
-    if (isImmutable) return true;  @!optional
-    if (isImmutable && !isUnset(part, own)) return true;  @optional
-    return hasImmutable(part, own);  @!direction
-    return hasImmutable(part, own, allowed);  @direction
+    return {{optional:(}}replaces{{optional: && !isUnset(part, own))}} || hasImmutable(part, own{{memberChange:, change}});
   });
 }`,
   `
-/** Drop the members that equal a missing one. */
-function withoutUnset(value: unknown, rule: Rule): unknown {
-  if (Array.isArray(value)) return value.map((item, at) => withoutUnset(item, ownRule(rule, at)));
-  if (!isObject(value)) return value;
-  const keys = Object.keys(value).filter((key) => !isMissing(value[key], ownRule(rule, key)));
-  return Object.fromEntries(keys.map((key) => [key, withoutUnset(value[key], ownRule(rule, key))]));
+/** Return the elements or members of a value. They inherit neither its cost nor its scope. */
+function partsOf(value: unknown, rule: Rule): [part: unknown, own: Rule, key?: string][] {
+  rule = { ...rule, cost: "mutable"{{scope:, scope: []}} };
+  if (parsed(value) !== value) rule.pulumi = false;  @pulumi @json
+  if (typeof value === "string") value = convert(value, rule);  @json
+  if (rule.oneOrMany && isSingle(value)) return [[value, asElement(rule, value)]];  @singleValues
+  if (Array.isArray(value)) return value.map((item, at) => [item, child({{named:forItems(rule, item)}}{{!named:rule}}, at)]);
+  const members = Object.entries(isObject(value) ? value : {});
+  return members.map(([key, part]) => [part, child(rule, key), key]);
 }`,
   `
 /** Check whether the normalizers make a value equal to a missing one. */
 function isMissing(value: unknown, rule: Rule): boolean {
-  if (isEmpty(value) && rule.same?.some((holds) => holds(undefined, value))) return true;  @same
-  return convert(value, rule) === convert(undefined, rule);  @form
+  if (isContainer(value) && !isEmpty(value)) return false;  @same
+  if (rule.same?.some((holds) => holds(undefined, value))) return true;  @same
+  return convert(value, rule) === convert(undefined, rule);  @form @!json
+  return serialize(convert(value, rule)) === serialize(convert(undefined, rule));  @form @json
   return value === undefined;  @!form
 }`,
   `

@@ -2,7 +2,7 @@
 
 import { beforeAll, describe, expect, test } from "vitest";
 import { compare, type OldIs } from "whyreplace";
-import { LEFT } from "../../support/normalizers.js";
+import { LEFT, UNKNOWN } from "../../support/normalizers.js";
 import {
   actionOf,
   applied,
@@ -244,6 +244,70 @@ const CASES: Case[] = [
       [{ a: "80" }, { a: 80 }, "same"],
       [{ disk: { size: 1, status: "ok" } }, { disk: { size: 1 } }, "same"],
       [{ disk: { size: 1, status: "ok" } }, { disk: { size: 2 } }, "replace"],
+    ],
+  },
+  {
+    name: "a member of an added or removed block costs what its own scope allows",
+    rules: {
+      users: "keyed(name)",
+      "users[*].id": ["computed", "immutable"],
+      "a.*": "immutable",
+      "a.note": "ignore",
+      "a.pin": "write-only",
+      "a.tier": "backend-default(1)",
+      tags: 'ignore-keys("sys*")',
+      "tags.*": "immutable",
+    },
+    pairs: [
+      [{ users: [{ name: "a", id: 1 }] }, { users: [] }, "update"],
+      [{ users: [] }, { users: [{ name: "a", id: 1 }] }, "replace"],
+      [{}, { a: { note: 1, pin: 1 } }, "update"],
+      [{ a: { pin: 1 } }, {}, "replace"],
+      [{ a: { tier: 1 } }, { a: null }, "update"],
+      [{ a: { tier: 2 } }, {}, "replace"],
+      [{ a: { tier: 1 } }, { a: UNKNOWN }, "replace"],
+      [{ tags: { sys: 1 } }, {}, "update"],
+      [{ tags: { own: 1 } }, {}, "replace"],
+    ],
+    lives: [
+      [applied({}, {}), { a: { pin: 1 } }, "replace"],
+      [applied({ a: null }, {}), { a: { pin: 1 } }, "replace"],
+      [applied({ users: [{ name: "a", id: 1 }] }, {}), { users: [] }, "update"],
+    ],
+  },
+  {
+    name: "an inherited scope excuses no member",
+    rules: {
+      a: "computed",
+      "a.key": "immutable",
+      b: "allow-extra",
+      "b.key": "immutable",
+      "disk.size": "increase-only",
+    },
+    pairs: [
+      [{ a: { key: 1 } }, { a: null }, "replace"],
+      [{ b: { key: 1 } }, {}, "replace"],
+      [{ disk: null }, { disk: { size: 1 } }, "update"],
+      [{ disk: { size: 1 } }, { disk: null }, "replace"],
+    ],
+  },
+  {
+    name: "an unset key of a JSON string or a single object costs nothing",
+    rules: {
+      text: "json",
+      "text.k": ["empty-is-missing", "immutable"],
+      one: "one-or-many",
+      "one[*].k": ["default(5)", "immutable"],
+      "a.config": ["json", 'default("{}")', "immutable"],
+    },
+    pairs: [
+      [{ text: '{"k":{}}' }, {}, "update"],
+      [{ text: '{"k":1}' }, {}, "replace"],
+      [{}, { one: { k: 5 } }, "update"],
+      [{}, { one: { k: 6 } }, "replace"],
+      [{ one: { k: 5 } }, { one: UNKNOWN }, "replace"],
+      [{}, { a: { config: "{ }" } }, "update"],
+      [{}, { a: { config: '{"mode":1}' } }, "replace"],
     ],
   },
 ];
