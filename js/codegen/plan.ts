@@ -67,6 +67,10 @@ const UNORDERED = "its values are not ordered, so a change in either direction r
 const isSize = isOneOf("quantity", "byte-size", "size-unit");
 const hasOwnOrder = isOneOf("duration", "iso8601-duration", "timestamp", "time-of-day", "semver");
 
+/** Without these, a decrease can look like an increase. */
+const affectsOrder = (term: Term) =>
+  isSize(term) || hasOwnOrder(term) || isOneOf("version-prefix", "default", "default-of-empty")(term);
+
 /** Plans the rules, and the options that take paths, from the keywords that the language supports. */
 export function planFor(language: Language, { rules, options }: Material): NormalizerPlan {
   const patterns = rules.map(patternRule);
@@ -98,7 +102,7 @@ class Planner {
   nodeOf(matching: readonly OpenRule[], reached: Reached): RuleNode {
     const here = matching.filter(({ ahead }) => ahead.length === 0);
     const further = matching.filter(({ ahead }) => ahead.length > 0);
-    const next = new Set(further.flatMap(({ ahead }) => ahead.slice(0, 1)));
+    const next = nextSteps(further);
 
     const around = { ...reached, next, inside: further.flatMap(({ rule }) => rule.terms) };
     const scope = this.#termsOf(here, "scope", around);
@@ -116,13 +120,15 @@ class Planner {
     // `increase-only` and `decrease-only` need values that generated code can order. If a keyword prevents
     // that, the value becomes immutable, and the keyword is reported.
     const hasDirection = (cost ?? reached.inheritedCost)?.endsWith("-only");
-    const unordered = hasDirection
-      ? [...equality.filter(hasOwnOrder), ...left.filter((term) => hasOwnOrder(term) || isSize(term))]
-      : [];
+    const unordered = hasDirection ? [...equality.filter(hasOwnOrder), ...left.filter(affectsOrder)] : [];
     for (const { rule } of here) {
       const unorderedTerms = rule.terms.filter((term) => unordered.includes(term));
       this.#omit(rule, unorderedTerms, UNORDERED);
     }
+
+    // If `one-or-many` is unsupported, the rules for elements may still apply to the keys of a single object.
+    const unwrapped = left.some(isOneOf("one-or-many")) ? elementRules(further, equality) : [];
+    const inner = [...unwrapped.map((open) => ({ ...open, isPartial: true })), ...further];
 
     const childOf = (rules: readonly OpenRule[], last: PatternStep) => {
       if (rules.length === 0) return null;
@@ -130,7 +136,7 @@ class Planner {
       return this.nodeOf(rules, { last, isInKeyedElement, inheritedCost: cost ?? reached.inheritedCost });
     };
     const childAt = (last: PatternStep, name?: string) => {
-      const rules = further.flatMap((open) => {
+      const rules = inner.flatMap((open) => {
         const selected = selectedName(open, equality);
         if (selected === undefined) return advance(open, last, equality);
         return selected === name ? { ...open, ahead: open.ahead.slice(1) } : [];
@@ -149,7 +155,7 @@ class Planner {
       blanks: blanksOf(here, scope.taken ?? [], equality),
       options: here.flatMap((open) => this.#optionsOf(open)),
       left: [...scope.left, ...left],
-      keys: namedChildren([...next].filter(isKey), (step) => String(step).slice(1)),
+      keys: namedChildren([...nextSteps(inner)].filter(isKey), (step) => String(step).slice(1)),
       at: namedChildren(equality.some(isOrder) ? [] : [...next].filter(Number.isInteger), Number),
       named: new Map([...names].map((name) => [name, childAt(ELEMENT, name) as RuleNode])),
       each: childAt(ELEMENT),
@@ -266,9 +272,7 @@ function selectedName({ rule, ahead }: OpenRule, equality: readonly Term[]): str
 function singleObjectRules(further: readonly OpenRule[], equality: readonly Term[]): OpenRule[] {
   if (!equality.some(isOneOf("one-or-many"))) return [];
 
-  const isWildcard = (step: PatternStep | undefined) => step === ANY || step === SOME_KEYS;
-  const isDirect = ({ ahead: [step] }: OpenRule) => isKey(step) || isWildcard(step);
-  const indexed = further.filter((open) => !isDirect(open)).flatMap((open) => advance(open, 0, equality));
+  const indexed = elementRules(further, equality);
   const direct = further
     .filter(isDirect)
     .map((open) => ({ ...open, isPartial: open.isPartial || hasOption(open) }));
@@ -278,6 +282,13 @@ function singleObjectRules(further: readonly OpenRule[], equality: readonly Term
   return [...direct.filter((open) => !hasWildcard(open)), ...indexed, ...direct.filter(hasWildcard)];
 }
 
+/** Advances the rules that have an index to the only element. */
+const elementRules = (further: readonly OpenRule[], equality: readonly Term[]): OpenRule[] =>
+  further.filter((open) => !isDirect(open)).flatMap((open) => advance(open, 0, equality));
+
+const nextSteps = (rules: readonly OpenRule[]) => new Set(rules.flatMap(({ ahead }) => ahead.slice(0, 1)));
+const isWildcard = (step: PatternStep | undefined) => step === ANY || step === SOME_KEYS;
+const isDirect = ({ ahead: [step] }: OpenRule) => isKey(step) || isWildcard(step);
 const hasOption = ({ rule }: OpenRule) => rule.terms.some(({ family }) => family === "option");
 
 /** Advances a rule to the child `last`, where a wildcard stands for the children that no rule names. */

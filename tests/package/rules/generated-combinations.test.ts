@@ -20,6 +20,8 @@ interface Case {
   name: string;
   rules: Record<string, string | string[]>;
   oldIs?: OldIs;
+  /** Whether the header lists a rule as unsupported. */
+  isPartial?: boolean;
   /** Documents on which the core and the generated code agree. */
   pairs?: [old: Props, news: Props, action: Action][];
   /** Previews of a state that the generated code wrote. */
@@ -310,6 +312,24 @@ const CASES: Case[] = [
       [{}, { a: { config: '{"mode":1}' } }, "replace"],
     ],
   },
+  {
+    name: "an unsupported keyword hides no change and no replacement",
+    rules: {
+      size: ["one-or-many", "default(30)", "increase-only"],
+      version: ["url-encoded", "version-prefix", "increase-only"],
+      a: ["one-or-many", "null-is-missing", "computed"],
+      "a.*": "mutable",
+      "a[*].kind": "immutable",
+      "a[*].note": "optional",
+    },
+    isPartial: true,
+    pairs: [
+      [{}, { size: 20 }, "replace"],
+      [{ version: "14.10" }, { version: "14.9" }, "replace"],
+      [{ a: { kind: 1 } }, { a: { kind: 2 } }, "replace"],
+      [{ a: { kind: 1, note: "n" } }, { a: { kind: 1 } }, "update"],
+    ],
+  },
 ];
 
 const ACTIONS: Record<string, Action> = { "no-op": "same", update: "update", replace: "replace" };
@@ -340,7 +360,7 @@ describe.each(PROVIDER_LANGUAGES)("$language", ({ generate, preview }) => {
 
   test.each(CASES)("$name", (each) => {
     const index = CASES.indexOf(each);
-    expect(runs[index]?.source).not.toMatch(LEFT);
+    expect(LEFT.test(runs[index]?.source ?? "")).toBe(each.isPartial ?? false);
     expect(results[index]?.map(actionOf)).toEqual(previewsOf(each).map(({ action }) => action));
   });
 
