@@ -342,6 +342,7 @@ def keys_of(items: list[Any], rule: dict[str, Any]) -> list[str]:
         if not values or is_nested or any(map(is_unknown, values.values())):
             return ""
         values = {name: convert(values[name], own_rule(own_rule(rule, 0), name)) for name in values}  @form
+        values = {name: value for name, value in values.items() if value is not MISSING}  @absence
         return serialize([values.get(name) for name in rule["keyed"]])
 
     keys = [key(item) for item in items]

@@ -330,6 +330,11 @@ const CASES: Case[] = [
       [{ a: { kind: 1, note: "n" } }, { a: { kind: 1 } }, "update"],
     ],
   },
+  {
+    name: "a null key field matches an omitted one",
+    rules: { a: ["keyed(port, via)", "immutable"], "a[*].via": "null-is-missing" },
+    pairs: [[{ a: ports(2).map((each) => ({ ...each, via: null })) }, { a: ports(2).reverse() }, "same"]],
+  },
 ];
 
 const ACTIONS: Record<string, Action> = { "no-op": "same", update: "update", replace: "replace" };
