@@ -46,8 +46,7 @@ export const STATE_HELPERS = [
   `
 def names_in(given: Any, live: Any{{namesByRule:, rule: dict[str, Any]}}) -> Any:
     """Copy the shape of an input. Each value becomes whether the service returned it."""
-    if rule.get("one_or_many") and is_single(given):  @singleValues
-        rule = as_element(rule, given)  @singleValues
+    rule = as_element(rule, [given]) or rule  @singleValues
     if keeps_input(given, rule):  @writeOnly
         live = MISSING  @writeOnly
     {{writeOnly:el}}if rule.get("one_or_many") and isinstance(given, list):  @oneOrMany
@@ -76,8 +75,7 @@ def filled(live: Any, given: Any, names: Any{{writeOnly:, rule: dict[str, Any]}}
     """Add the inputs that the service did not return. A missing list element stays missing."""
     if is_null(names):
         return live
-    if rule.get("one_or_many") and is_single(given):  @singleValues @writeOnly
-        rule = as_element(rule, given)  @singleValues @writeOnly
+    rule = as_element(rule, [given]) or rule  @singleValues @writeOnly
     if keeps_input(given, rule):  @writeOnly
         return given  @writeOnly
     if is_null(live):
@@ -123,8 +121,7 @@ def narrowed(old: Any, names: Any, new: Any = MISSING) -> Any:
   `
 def arranged(value: Any, given: Any, live: Any{{tree:, rule: dict[str, Any]}}{{flatSet:, is_set: bool = False}}) -> Any:
     """Order an input's lists, or their names, like the returned ones. None fills the gaps."""
-    if rule.get("one_or_many") and is_single(given):  @singleValues
-        rule = as_element(rule, given)  @singleValues
+    rule = as_element(rule, [given]) or rule  @singleValues
     if keeps_input(given, rule):  @writeOnly
         return value  @writeOnly
     if all(isinstance(each, list) for each in (value, given, live)):
@@ -205,8 +202,7 @@ def paired_by_content(scores: list[list[int]]) -> list[int]:
   `
 def likeness(live: Any, given: Any{{tree:, rule: dict[str, Any]}}) -> int:
     """Count the input values that the service returned unchanged. A mismatch outweighs them all."""
-    if rule.get("one_or_many") and is_single(live) and is_single(given):  @singleValues
-        rule = as_element(rule, given)  @singleValues
+    rule = as_element(rule, [given, live]) or rule  @singleValues
     if is_null(live) or is_null(given){{writeOnly: or keeps_input(given, rule)}}:
         return 0
     if isinstance(live, dict) and isinstance(given, dict):

@@ -79,9 +79,13 @@ def compare(old: Any, new: Any, rule: dict[str, Any]) -> int:
     is_named = isinstance(rule.get("names"), dict) and rule["names"]  @oneOrMany @excuses
     if rule.get("one_or_many") and has_items and is_named:  @oneOrMany @excuses
         rule = {**rule, "names": [rule["names"]] if isinstance(old, dict) else True}  @oneOrMany @excuses
-    are_objects = isinstance(before, dict) and isinstance(after, dict)  @singleValues
-    if rule.get("one_or_many") and (are_objects or is_single(before) and is_single(after)):  @singleValues
-        return compare(before, after, as_element(rule, after, before))  @singleValues
+    items = [side for side in (after, before) if side != []]  @singleValues
+    element = as_element({{scope:rule if len(items) == 2 else {**rule, "scope": []}}}{{!scope:rule}}, items)  @singleValues
+    if element and len(items) == 2:  @singleValues
+        return compare(before, after, element)  @singleValues
+    if element:  # Beside an empty list, a single value is an added or removed element.  @singleValues
+        removed, added = (MISSING if side == [] else side for side in (before, after))  @singleValues
+        return {{itemScope:compare_item}}{{!itemScope:action_for}}(removed, added, element)  @singleValues
     if isinstance(before, dict) and isinstance(after, dict):
         before = respelled(before, after) if rule.get("ignore_key_case") else before  @ignoreKeyCase
         pairs = pair_keys(before, after, rule).values()
@@ -225,8 +229,8 @@ def parts_of(value: Any, rule: dict[str, Any]) -> list[tuple[Any, dict[str, Any]
     rule = {**rule, "cost": "mutable", "scope": []}  @scope
     rule["pulumi"] &= parsed(value) is value  @pulumi @json
     value = convert(value, rule) if isinstance(value, str) else value  @json
-    if rule.get("one_or_many") and is_single(value):  @singleValues
-        return [(value, as_element(rule, value), None)]  @singleValues
+    if element := as_element(rule, [value]):  @singleValues
+        return [(value, element, None)]  @singleValues
     if isinstance(value, list):
         return [(item, child({{named:for_items(rule, item)}}{{!named:rule}}, at), None) for at, item in enumerate(value)]
     members = value.items() if isinstance(value, dict) else []
@@ -394,13 +398,18 @@ def names_at(rule: dict[str, Any], step: Any) -> Any:
 def is_single(value: Any) -> bool:
     return not (isinstance(value, list) or value in (MISSING, None, "", {}) or is_unknown(value))`,
   `
-def as_element(rule: dict[str, Any], *{{!named,!single:_}}values: Any) -> dict[str, Any]:
-    """Return the rule for single values as the only element of a list."""
+def as_element(rule: dict[str, Any], values: list[Any]) -> dict[str, Any]:
+    """Return the rule for single values as the only element of a list. It is empty without one."""
+    are_objects = all(isinstance(value, dict) for value in values)
+    are_single = any(map(is_single, values)) and (are_objects or all(map(is_single, values)))
+    if not rule.get("one_or_many") or not are_single:
+        return {}
+
     own = own_rule({{named:for_items(rule, *values)}}{{!named:rule}}, 0)
     if any(isinstance(value, dict) for value in values):  @single
         own = rule.get("single", own)  @single
     if not own:
-        return {**rule, "one_or_many": False}
+        return {}
 
     # It inherits as a key does, because no list ends the scope.  @scope
     return child({**rule, "keys": {"only": own}}, "only"){{excuses: | {"names": rule.get("names")}}}`,

@@ -118,8 +118,14 @@ function compare(old: unknown, now: unknown, rule: Rule): number {
   if (areLists && isObject(rule.names) && !isEmpty(rule.names)) {  @oneOrMany @excuses
     rule = { ...rule, names: isObject(old) ? [rule.names] : true };  @oneOrMany @excuses
   }  @oneOrMany @excuses
-  if (rule.oneOrMany && (values.every(isSingle) || values.every(isObject))) {  @singleValues
-    return compare(before, after, asElement(rule, after, before));  @singleValues
+  const items = [after, before].filter((side) => !Array.isArray(side) || side.length > 0);  @singleValues
+  const element = asElement({{scope:items.length === 2 ? rule : { ...rule, scope: [] }}}{{!scope:rule}}, items);  @singleValues
+  if (element && items.length === 2) return compare(before, after, element);  @singleValues
+  if (element) {  @singleValues
+    // Beside an empty list, a single value is an added or removed element.  @singleValues
+    const [removed, added] = values.map((side) => (Array.isArray(side) ? undefined : side));  @singleValues
+    if (isExcused(removed, added, element)) return SAME;  @singleValues @itemScope
+    return actionFor(removed, added, element);  @singleValues
   }  @singleValues
   if (isObject(before) && isObject(after)) {
     const actions = compareKeys(before, after, rule);  @!ignoreKeyCase
@@ -265,7 +271,8 @@ function partsOf(value: unknown, rule: Rule): [part: unknown, own: Rule, key?: s
   rule = { ...rule, cost: "mutable"{{scope:, scope: []}} };
   if (parsed(value) !== value) rule.pulumi = false;  @pulumi @json
   if (typeof value === "string") value = convert(value, rule);  @json
-  if (rule.oneOrMany && isSingle(value)) return [[value, asElement(rule, value)]];  @singleValues
+  const element = asElement(rule, [value]);  @singleValues
+  if (element) return [[value, element]];  @singleValues
   if (Array.isArray(value)) return value.map((item, at) => [item, child({{named:forItems(rule, item)}}{{!named:rule}}, at)]);
   const members = Object.entries(isObject(value) ? value : {});
   return members.map(([key, part]) => [part, child(rule, key), key]);
@@ -430,15 +437,15 @@ function namesAt(rule: Rule, step: Key): unknown {
   return names ?? {};
 }`,
   `
-function isSingle(value: unknown): boolean {
-  return !Array.isArray(value) && !isEmpty(value) && !isUnknown(value);
-}`,
-  `
-/** Return the rule for single values as the only element of a list. */
-function asElement(rule: Rule, ...{{!named,!single:_}}values: unknown[]): Rule {
+/** Return the rule for single values as the only element of a list, if there is one. */
+function asElement(rule: Rule, values: unknown[]): Rule | undefined {
+  const isSingle = (each: unknown) => !Array.isArray(each) && !isEmpty(each) && !isUnknown(each);
+  const areSingle = values.some(isSingle) && (values.every(isSingle) || values.every(isObject));
+  if (!rule.oneOrMany || !areSingle) return undefined;
+
   {{single:let}}{{!single:const}} own = ownRule({{named:forItems(rule, ...values)}}{{!named:rule}}, 0);
   if (values.some(isObject)) own = rule.single ?? own;  @single
-  if (isEmpty(own)) return { ...rule, oneOrMany: false };
+  if (isEmpty(own)) return undefined;
 
   // It inherits as a key does, because no list ends the scope.  @scope
   const element = child({ ...rule, keys: { only: own } }, "only");  @excuses

@@ -335,6 +335,29 @@ const CASES: Case[] = [
     rules: { a: ["keyed(port, via)", "immutable"], "a[*].via": "null-is-missing" },
     pairs: [[{ a: ports(2).map((each) => ({ ...each, via: null })) }, { a: ports(2).reverse() }, "same"]],
   },
+  {
+    name: "beside an empty list, a single value is an added or removed element",
+    rules: {
+      zones: ["one-or-many", "immutable"],
+      "zones[*]": ['backend-default("a")', "mutable"],
+      disk: ["one-or-many", "computed"],
+      "disk[*].kind": "immutable",
+      size: ["one-or-many", "increase-only"],
+      ids: "one-or-many",
+      "ids[*]": "computed",
+    },
+    pairs: [
+      [{ zones: "a" }, { zones: [] }, "same"],
+      [{ zones: "b" }, { zones: [] }, "update"],
+      [{ zones: [] }, { zones: "a" }, "update"],
+      [{ disk: { kind: 1 } }, { disk: [] }, "replace"],
+      [{ size: [] }, { size: 1 }, "replace"],
+    ],
+    lives: [
+      [applied({ disk: { kind: 1 } }, {}), { disk: [] }, "replace"],
+      [applied({ ids: "a" }, { ids: "a" }), { ids: [] }, "update"],
+    ],
+  },
 ];
 
 const ACTIONS: Record<string, Action> = { "no-op": "same", update: "update", replace: "replace" };
