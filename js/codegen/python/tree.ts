@@ -219,7 +219,8 @@ def has_immutable(value: Any, rule: dict[str, Any]{{memberChange:, change: str}}
         if allowed and own["cost"] != "mutable" and "default" in own:  @default
             old, new = (MISSING, part) if change == "added" else (part, MISSING)  @default
             replaces = not is_allowed(old, new, own)  @default
-        if {{optional:(}}replaces{{optional: and not is_unset(part, own))}} or has_immutable(part, own{{memberChange:, change}}):
+        is_set = key is None or not is_unset(part, own)  @optional
+        if {{optional:(}}replaces{{optional: and is_set)}} or has_immutable(part, own{{memberChange:, change}}):
             return True
     return False`,
   `

@@ -262,7 +262,8 @@ function hasImmutable(value: unknown, rule: Rule{{memberChange:, change: string}
       if (change === "added") replaces = !isAllowed(undefined, part, own);  @default
       if (change === "removed") replaces = !isAllowed(part, undefined, own);  @default
     }  @default
-    return {{optional:(}}replaces{{optional: && !isUnset(part, own))}} || hasImmutable(part, own{{memberChange:, change}});
+    const isSet = key === undefined || !isUnset(part, own);  @optional
+    return {{optional:(}}replaces{{optional: && isSet)}} || hasImmutable(part, own{{memberChange:, change}});
   });
 }`,
   `

@@ -358,6 +358,14 @@ const CASES: Case[] = [
       [applied({ ids: "a" }, { ids: "a" }), { ids: [] }, "update"],
     ],
   },
+  {
+    name: "optional excuses a member of a removed block, but no element",
+    rules: { "a.port": ["optional(80)", "immutable"], "ports[*]": ["optional(80)", "immutable"] },
+    pairs: [
+      [{ a: { port: 80 } }, {}, "update"],
+      [{ ports: [80] }, {}, "replace"],
+    ],
+  },
 ];
 
 const ACTIONS: Record<string, Action> = { "no-op": "same", update: "update", replace: "replace" };
