@@ -1,8 +1,8 @@
 // Positions the nodes and edges of a cascade: left to right, or top down if that is too wide.
+// This is a script of its own, which cannot import the page's code.
 
 import { Graph, layout } from "@dagrejs/dagre";
 import type { CascadeNode } from "#package/view/types.js";
-import { elide } from "#package/view/values/text-diff.js";
 
 /** In pixels, for the monospace fonts in graph.css. */
 const NODE = { character: 7.3, padding: 18, height: 32, heightWithCaption: 40 };
@@ -45,8 +45,7 @@ function layoutOf(nodes: readonly LabeledNode[], isDown: boolean): Layout {
         NODE.padding,
       height: caption === "" ? NODE.height : NODE.heightWithCaption,
     });
-    for (const { from, via, isDirect } of edges) {
-      const text = elide(via, 7);
+    for (const { from, via: text, isDirect } of edges) {
       graph.setEdge(`${from}`, `${to}`, {
         text,
         isDirect,

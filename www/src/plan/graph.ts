@@ -1,12 +1,14 @@
 // Draws a cascade. Its nodes are a list of buttons, which CSS positions over the edges. Each opens its row.
 
 import { html, svg } from "lit";
+import { until } from "lit/directives/until.js";
 import { actionCaption, edgesCaption } from "#package/view/captions.js";
 import type { CascadeNode, CascadeView } from "#package/view/types.js";
+import { elide } from "#package/view/values/text-diff.js";
 import { richText, userText, type View } from "../ui/text.js";
 import { TONE } from "../ui/tone.js";
 import type { PlanController } from "./controller.js";
-import { graphLayout } from "./graph-layout.js";
+import type { graphLayout } from "./graph-layout.js";
 import { nodeNames } from "./node-names.js";
 
 const LOSS: Partial<Record<CascadeNode["dataLoss"], string>> = {
@@ -14,7 +16,24 @@ const LOSS: Partial<Record<CascadeNode["dataLoss"], string>> = {
   possible: "possible data loss",
 };
 
+type GraphLayout = typeof graphLayout;
+
+let loadedLayout: GraphLayout | undefined;
+
+/** The first verdict does not wait for the layout. If its download fails, the rows still list each resource. */
+const layoutLoaded = import("./graph-layout.js").then(
+  (module) => {
+    loadedLayout = module.graphLayout;
+  },
+  () => {},
+);
+
 export function graphView(plan: PlanController, cascade: CascadeView): View {
+  const draw = () => loadedLayout && drawnGraph(plan, cascade, loadedLayout);
+  return loadedLayout ? draw() : html`${until(layoutLoaded.then(draw))}`;
+}
+
+function drawnGraph(plan: PlanController, cascade: CascadeView, layout: GraphLayout): View {
   const { nodes } = cascade;
   const names = nodeNames(nodes.map(({ name }) => name));
   // The module and the data loss have a line of their own, which keeps the graph narrow.
@@ -22,8 +41,9 @@ export function graphView(plan: PlanController, cascade: CascadeView): View {
     ...node,
     caption: [names[index]?.module, LOSS[node.dataLoss]].filter(Boolean).join(" · "),
     text: `${names[index]?.name}${node.count > 1 ? ` ×${node.count}` : ""}`,
+    edges: node.edges.map((edge) => ({ ...edge, via: elide(edge.via, 7) })),
   }));
-  const { width, height, boxes, edges } = graphLayout(labels);
+  const { width, height, boxes, edges } = layout(labels);
 
   const arrows = edges.map(
     ({ path, arrow, text, isDirect, x, y }) =>
@@ -31,7 +51,8 @@ export function graphView(plan: PlanController, cascade: CascadeView): View {
       ${text && svg`<text x=${x} y=${y}>${text}</text>`}`,
   );
 
-  const items = labels.map(({ caption, text, ...node }, index) => {
+  const items = nodes.map((node, index) => {
+    const { caption = "", text = "" } = labels[index] ?? {};
     const { x, y, width } = boxes[index] ?? {};
     const edges = node.isExternal ? ["changes for another cause"] : edgesCaption(node, cascade, true);
     return html`<li .style="--x: ${x}; --y: ${y}; --width: ${width}">
