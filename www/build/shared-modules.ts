@@ -1,3 +1,4 @@
+import { basename } from "node:path";
 import type { Plugin } from "vite";
 
 /** Keeps modules out of a bundle, and imports them from the files of the same name next to it. */
@@ -7,7 +8,7 @@ export function withSharedModules(...files: string[]): Plugin {
     enforce: "pre",
     resolveId(id) {
       const file = files.find((file) => id.endsWith(`/${file}`));
-      return file === undefined ? null : { id: `./${file}`, external: true };
+      return file === undefined ? null : { id: `./${basename(file)}`, external: true };
     },
   };
 }
