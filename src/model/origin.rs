@@ -14,8 +14,8 @@ pub struct AttributeTrace {
     pub suppliers: Vec<String>,
     /// Whether a trail also ends where the plan shows no more, such as at a downloaded module's local value.
     pub has_untraced_inputs: bool,
-    /// Whether a trail ends at a variable that is null or holds a null, so that the attribute may be unset.
-    pub has_null_variable: bool,
+    /// Whether its only references are null variables, so that the attribute may be unset.
+    pub may_be_null: bool,
 }
 
 /// The end of one trail. It has a value, an argument or both.

@@ -71,6 +71,9 @@ test("a dependent does not", () => {
 
 describe("an unknown argument without a source", () => {
   const VARIABLE = { references: ["var.category"] };
+  const PARTLY_SET = { name: "a", note: null };
+  const NAME = { references: ["var.category.name", "var.category"] };
+  const KEY = { references: ['var.category["a.b"][1]', 'var.category["a.b"]', "var.category"] };
 
   function resourceWith(root: Values, variables: Values = {}) {
     const isInModule = "module_calls" in root;
@@ -90,25 +93,35 @@ describe("an unknown argument without a source", () => {
     }).resources[0];
   }
 
-  const using = (category: Values) => ({
-    resources: [{ address: "acme_app.main", type: "acme_app", expressions: { category } }],
+  const using = (category: Values, for_each_expression?: Values) => ({
+    resources: [
+      { address: "acme_app.main", type: "acme_app", expressions: { category }, for_each_expression },
+    ],
   });
   const inRoot = (value: unknown, category = VARIABLE) =>
     resourceWith(using(category), { category: { value } });
-  const inModule = (expressions: Values, fallback: unknown, value: unknown = null) => {
-    const module = { ...using(VARIABLE), variables: { category: { default: fallback } } };
+  const inModule = (expressions: Values, fallback: unknown, value: unknown = null, category = VARIABLE) => {
+    const module = { ...using(category), variables: { category: { default: fallback } } };
     return resourceWith(
       { module_calls: { m: { source: "./m", expressions, module } } },
       { category: { value } },
     );
   };
 
+  const withTwo = (other: unknown) =>
+    resourceWith(using({ references: ["var.a", "var.b"] }), { a: { value: null }, b: { value: other } });
+  const perItem = (value: unknown) =>
+    resourceWith(using({ references: ["each.value.name", "each.value"] }, VARIABLE), { category: { value } });
+
   test.each([
     ["a root variable", () => inRoot(null)],
-    [
-      "a member of a variable",
-      () => inRoot({ name: null }, { references: ["var.category.name", "var.category"] }),
-    ],
+    ["each of two variables", () => withTwo(null)],
+    ["a member of a variable", () => inRoot({ name: null, note: "a" }, NAME)],
+    ["an element of a variable", () => inRoot({ "a.b": ["a", null] }, KEY)],
+    ["a member of an item", () => perItem({ first: { name: null, note: "a" } })],
+    ["a member of a module's input", () => inModule({ category: VARIABLE }, {}, { name: null }, NAME)],
+    ["a member that is passed on", () => inModule({ category: NAME }, "a", { name: null, note: "a" })],
+    ["an omitted optional member", () => inModule({ category: constant({ note: "a" }) }, {}, null, NAME)],
     ["a module's default", () => inModule({}, null)],
     ["a module's argument", () => inModule({ category: constant(null) }, "a")],
     ["a variable that is passed on", () => inModule({ category: VARIABLE }, "a")],
@@ -122,6 +135,14 @@ describe("an unknown argument without a source", () => {
   test.each([
     ["only a function", () => resourceWith(using({}))],
     ["a variable that is set", () => inRoot("a")],
+    ["one null variable and one that is set", () => withTwo("a")],
+    ["a null variable and an index", () => inRoot(null, { references: ["var.category", "count.index"] })],
+    ["a whole variable with a null member", () => inRoot(PARTLY_SET)],
+    ["a member beside a null one", () => inRoot(PARTLY_SET, NAME)],
+    ["an element beside a null one", () => inRoot({ "a.b": [null, "a"] }, KEY)],
+    ["such a member of an item", () => perItem({ first: PARTLY_SET })],
+    ["such a member of a module's input", () => inModule({ category: VARIABLE }, null, PARTLY_SET, NAME)],
+    ["such a member of a module's default", () => inModule({}, PARTLY_SET, null, NAME)],
     ["an argument that overrides a null default", () => inModule({ category: VARIABLE }, null, "a")],
   ])("changes on every run if it has %s", (_, input) => {
     expect(input()?.because).toMatchObject([{ path: "category", event: "each-run" }]);

@@ -380,7 +380,7 @@ fn changes_each_run(change: &ResourceChange, difference: &AssessedDifference) ->
     }
 
     let trace = change.written.as_ref().and_then(|written| written.trace(&difference.path.0));
-    !trace.is_some_and(|trace| trace.has_null_variable)
+    !trace.is_some_and(|trace| trace.may_be_null)
 }
 
 /// Whether a configured value is unknown, although it depends on no resource.

@@ -11,6 +11,7 @@ mod locals;
 pub mod lone_change;
 mod module;
 mod module_sources;
+mod nulls;
 mod origins;
 pub mod plan;
 mod profile;

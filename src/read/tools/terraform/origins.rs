@@ -4,11 +4,11 @@
 //! through the argument `name`. Plans omit the definitions of local values, so a trail ends at the first one.
 
 use super::module::{Module, references, references_of};
+use super::nulls::may_be_null;
 use super::written::expressions;
 use crate::model::address::{WantedInstance, parts, without_instances};
 use crate::model::{AttributeTrace, DependsOn, ModuleInputs, TracedOrigin};
 use crate::schema::{EditSource, EditSourceKind};
-use json_diff::json::NodeKind;
 use resource_diff::syntax::cursor::Cursor;
 
 /// The limit on references followed per attribute.
@@ -32,6 +32,7 @@ pub fn traces(module: &Module, resource: Cursor, variables: Option<Cursor>) -> V
             known.map_or(AttributeTrace { attribute, ..AttributeTrace::default() }, |at| traces.remove(at));
         let mut tracer = Tracer { trace, variables, followed: 0 };
         tracer.expression(module, &references_of(expression, resource), None, true);
+        tracer.trace.may_be_null |= may_be_null(module, resource, expression, variables);
         traces.push(tracer.trace);
     }
 
@@ -140,9 +141,7 @@ impl Tracer<'_> {
                     self.input(module, (caller, call), name, is_sole);
                 }
                 ("var", Some(name), None) => {
-                    let variable = self.variables.and_then(|all| all.get(name));
-                    self.note_null(variable, "value");
-                    let value = variable.and_then(|variable| variable.get("value"));
+                    let value = self.variables.and_then(|all| all.get(name)?.get("value"));
                     self.push(origin(EditSourceKind::Value, value));
                 }
                 ("local", ..) if is_editable => self.push(origin(EditSourceKind::Value, None)),
@@ -166,10 +165,8 @@ impl Tracer<'_> {
         let argument = EditSource::new(EditSourceKind::Argument, &module.address(), name);
         let argument = caller.external().is_none().then_some(argument);
         let Some(expression) = call.get("expressions").and_then(|all| all.get(name)) else {
-            self.note_null(module.cursor.get("variables").and_then(|all| all.get(name)), "default");
             return self.trace.unset.extend(argument);
         };
-        self.note_null(Some(expression), "constant_value");
 
         let references = references_of(expression, call);
         let origins_before = self.trace.origins.len();
@@ -181,16 +178,6 @@ impl Tracer<'_> {
             let constant = expression.get("constant_value").and_then(json);
             self.push(TracedOrigin { value: None, argument, constant, is_sole, is_per_instance: false });
         }
-    }
-
-    /// Records whether a variable's value, which is the member `key` of `holder`, is null. A null inside it
-    /// counts too, because an expression may select that.
-    fn note_null(&mut self, holder: Option<Cursor>, key: &str) {
-        let Some((document, node)) = holder.map(Cursor::location) else { return };
-        let Some(value) = document.member(node, key) else { return };
-
-        self.trace.has_null_variable |=
-            document.descendants(value).any(|inner| document.kind(inner) == NodeKind::Null);
     }
 
     fn push(&mut self, origin: TracedOrigin) {
