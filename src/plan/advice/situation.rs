@@ -282,7 +282,7 @@ pub struct Edit {
     pub may_be_default: bool,
     /// Whether it edits part of an attribute that accepts any type. The type of the whole may have changed too.
     pub is_inside_untyped: bool,
-    /// Whether a restored value is the ID both of the resource and of an object that the plan deletes.
+    /// Whether an old value is the ID both of the resource and of an object that the plan deletes.
     pub may_name_deleted_object: bool,
     /// The list of key definitions, if the edit leaves one of them unused.
     pub unused_keys_in: Option<String>,

@@ -91,6 +91,56 @@ describe("a resource with the ID of its bucket", () => {
     expect(fixes.map(({ kind }) => kind)).not.toContain("ignore");
   });
 
+  const RESTORE_OBJECT = "If the old value refers to a deleted object, restore that object.";
+
+  test.each([
+    ["aws_s3_bucket", "aws_s3_bucket_policy"],
+    ["aws_s3_bucket_versioning", "aws_s3_bucket"],
+  ])("an unknown value of %s gets a condition beside a deleted %s", (type, other) => {
+    const fixes = fixesOf(type, becoming(type, "(known after apply)"), deleted(other));
+
+    expect(fixes[0]?.kind).toBe("keep");
+    expect(fixes[0]?.summary).toContain(RESTORE_OBJECT);
+  });
+
+  test("an unknown value gets no such condition if nothing is deleted", () => {
+    const fixes = fixesOf("aws_s3_bucket_versioning", RENAMED, BY_NAME, VERSIONING);
+    expect(fixes[0]?.text).not.toContain(RESTORE_OBJECT);
+  });
+
+  test("a value from a new bucket gets that condition beside the deleted one", () => {
+    const before = { id: "acme-access-logs", bucket: "acme-access-logs" };
+    const resource = (type: string, name: string, change: Values) => ({
+      address: `${type}.${name}`,
+      type,
+      change,
+    });
+    const versioning = resource("aws_s3_bucket_versioning", "logs", {
+      actions: ["delete", "create"],
+      before,
+      after: {},
+      after_unknown: { id: true, bucket: true },
+      replace_paths: [["bucket"]],
+    });
+    const expressions = { bucket: { references: ["aws_s3_bucket.audit.id", "aws_s3_bucket.audit"] } };
+    const plan = review({
+      format_version: "1.2",
+      resource_changes: [
+        versioning,
+        resource("aws_s3_bucket", "logs", { actions: ["delete"], before, after: null }),
+        resource("aws_s3_bucket", "audit", {
+          actions: ["create"],
+          before: null,
+          after: { bucket: "acme-audit" },
+          after_unknown: { id: true },
+        }),
+      ],
+      configuration: { root_module: { resources: [{ address: versioning.address, expressions }] } },
+    });
+
+    expect(leadOf(plan)?.text).toMatchSnapshot();
+  });
+
   test("leaves the advice on a renamed bucket alone if it is only replaced", () => {
     const fixes = fixesOf("aws_s3_bucket", RENAMED, BY_NAME, VERSIONING);
 

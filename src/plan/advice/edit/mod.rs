@@ -75,7 +75,7 @@ impl Restoration<'_> {
             may_name_deleted_object: selected
                 .attributes
                 .iter()
-                .any(|attribute| !attribute.is_unknown() && changed.shares_id(attribute, &[Action::Delete])),
+                .any(|attribute| changed.shares_id(attribute, &[Action::Delete])),
             maybe_generated_name: assigned
                 .iter()
                 .find(|path| self.was_generated(path) == Truth::Maybe)
