@@ -373,7 +373,8 @@ fn path_difference(differences: &Differences, difference: &Difference) -> Option
 
     let main = differences.pairs.pair(PairId::MAIN);
     let path = up_to_list(differences.paths.path(&differences.pairs, id), &main.old, &main.new);
-    while differences.paths.depth(id) > path.0.len() {
+    // If `one-or-many` wraps a single value, no document has that list, so climb on to the value as written.
+    while differences.paths.depth(id) > path.0.len() || differences.paths.values(id) == NodePair::default() {
         id = differences.paths.parent(id);
     }
     Some(PathDifference {
