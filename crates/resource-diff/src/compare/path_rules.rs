@@ -1,6 +1,7 @@
 //! Caches the resolved rules for each path in a [`PathTree`].
 
-use crate::rules::{RuleState, Rules};
+use super::single_values::single_state;
+use crate::rules::{EqualityWord, RuleState, Rules, has_equality};
 use json_diff::diff::{DocumentPairs, PathId, PathPart, PathTree, SideNode};
 use json_diff::json::{Document, NodeId};
 use json_diff::path::Literal;
@@ -83,6 +84,22 @@ impl PathRules {
         self.states.truncate(mark.states);
     }
 
+    /// The rules for an element, if `one-or-many` makes one of the object at a path. Its keys then have the
+    /// same costs in a comparison without normalizers.
+    fn single_object(&self, pairs: &DocumentPairs, paths: &PathTree, path: PathId) -> Option<RuleState> {
+        let state = self.at(path);
+        if !has_equality(state.resolved.equalities(), EqualityWord::OneOrMany) {
+            return None;
+        }
+
+        let (pair, values) = (pairs.pair(paths.pair_of(path)), paths.values(path));
+        single_state(
+            &self.rules,
+            state,
+            &[(Rc::clone(&pair.old), values.old?), (Rc::clone(&pair.new), values.new?)],
+        )
+    }
+
     fn resolved(&self, pairs: &DocumentPairs, paths: &PathTree, path: PathId) -> RuleState {
         let above = self.at(paths.parent(path));
         let documents = pairs.documents(paths.pair_of(path));
@@ -95,7 +112,11 @@ impl PathRules {
         };
         match paths.part(path) {
             PathPart::Key(SideNode { side, node }) if above.leads_on() => {
-                self.rules.below(above, &ReachedStep::Key(&documents.side(side).str(node)))
+                let element = self.single_object(pairs, paths, paths.parent(path));
+                self.rules.below(
+                    element.as_ref().unwrap_or(above),
+                    &ReachedStep::Key(&documents.side(side).str(node)),
+                )
             }
             PathPart::Key(_) => self.rules.below(above, &ReachedStep::Key("")),
             PathPart::Index(index) => {
