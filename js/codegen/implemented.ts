@@ -31,7 +31,7 @@ function rulesBelow(node: RuleNode, path: string, keepsInputs: boolean): Entry[]
   return [...own, ...below];
 }
 
-function rulesOf({ cost, scope, equality, blanks }: RuleNode): string[][] {
+function rulesOf({ cost, scope, equality, isOneRule }: RuleNode): string[][] {
   const written = (term: Term) =>
     term.name === "default-of-empty" ? ["empty-is-missing", term.written] : term.written;
 
@@ -42,7 +42,7 @@ function rulesOf({ cost, scope, equality, blanks }: RuleNode): string[][] {
   const normalizers = equality.flatMap(written);
 
   // In one rule with the scope, a normalizer such as `null-is-missing` would make a blank count as omitted.
-  const rules = blanks.length > 0 ? [[...costAndScope, ...normalizers]] : [costAndScope, normalizers];
+  const rules = isOneRule ? [[...costAndScope, ...normalizers]] : [costAndScope, normalizers];
   return rules.filter((keywords) => keywords.length > 0);
 }
 

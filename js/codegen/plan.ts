@@ -15,8 +15,8 @@ export interface RuleNode {
   flags: readonly Term[] | null;
   scope: readonly Term[] | null;
   equality: readonly Term[];
-  /** The values of a key that its scope takes for an omitted one. */
-  blanks: readonly unknown[];
+  /** Whether one rule of the user has both the scope and the normalizers. */
+  isOneRule: boolean;
   options: readonly Term[];
   /** Unsupported keywords. */
   left: readonly Term[];
@@ -152,7 +152,7 @@ class Planner {
       flags: this.#flagsOf(here, reached),
       scope: scope.taken,
       equality,
-      blanks: blanksOf(here, scope.taken ?? [], equality),
+      isOneRule: here.some(({ rule }) => isSourceOf(rule, scope.taken) && isSourceOf(rule, equality)),
       options: here.flatMap((open) => this.#optionsOf(open)),
       left: [...scope.left, ...left],
       keys: namedChildren([...nextSteps(inner)].filter(isKey), (step) => String(step).slice(1)),
@@ -234,19 +234,8 @@ function candidatesOf(here: readonly OpenRule[], family: Term["family"]) {
   return last < 0 ? all : all.slice(0, last + 1);
 }
 
-/**
- * A blank counts as omitted only if one rule of the user has both the scope and the normalizer. Otherwise, it
- * may be the only way to clear a value.
- */
-function blanksOf(here: readonly OpenRule[], scope: readonly Term[], equality: readonly Term[]): unknown[] {
-  const excuse = scope.find(isOneOf("computed", "backend-default", "write-only"));
-  const rule = excuse && here.find((open) => open.rule.terms.includes(excuse))?.rule;
-  if (rule === undefined || rule.isFallback) return [];
-
-  const beside = equality.filter((term) => rule.terms.includes(term));
-  if (beside.some(isOneOf("empty-is-missing", "default-of-empty"))) return [null, ""];
-  return beside.some(isOneOf("null-is-missing")) ? [null] : [];
-}
+const isSourceOf = ({ terms, isFallback }: PatternRule, taken: readonly Term[] | null): boolean =>
+  !isFallback && terms.some((term) => taken?.includes(term));
 
 /** Options select elements by position, so the core compares such a list in order. */
 const needsPositions = ({ rule, ahead: [step] }: OpenRule) =>

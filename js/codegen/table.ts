@@ -122,6 +122,7 @@ class TreeWriter {
       node.equality.filter((term) => !(above.isElement && term.name === "null-is-missing")),
       put,
     );
+    put("strictDefault", hasStrictDefault(node, below) && this.#value(true));
     put("keyRules", hasKeyRules(node, below) && this.#value(true));
 
     this.#putChildren(node, below, put);
@@ -179,8 +180,10 @@ class TreeWriter {
     }
   }
 
-  #putScope({ scope, blanks }: RuleNode, above: Above, put: Put) {
+  #putScope(node: RuleNode, above: Above, put: Put) {
+    const { scope } = node;
     if (scope === null) return;
+    const blanks = blanksOf(node);
     const optional = scope.find(isOneOf("optional"));
     const tests = scope.flatMap((term) => callOf(this.#language, term) ?? []);
     const patterns = scope.filter(isExtraKeys).flatMap(keyPatterns);
@@ -238,6 +241,20 @@ type Put = (name: RuleField, code: string | false | undefined) => void;
 const isReshaping = isOneOf("one-or-many", "keys-case-insensitive");
 const isDefault = isOneOf("default", "default-of-empty");
 const isAbsence = (term: Term) => isDefault(term) || term.name === "null-is-missing";
+
+/**
+ * The values of a key that its scope takes for an omitted one. That needs both keywords in one rule. Otherwise,
+ * a blank may be the only way to clear a value.
+ */
+function blanksOf({ scope, equality, isOneRule }: RuleNode): unknown[] {
+  if (!isOneRule || !scope?.some(isOneOf("computed", "backend-default", "write-only"))) return [];
+  if (equality.some(isOneOf("empty-is-missing", "default-of-empty"))) return [null, ""];
+  return equality.some(isOneOf("null-is-missing")) ? [null] : [];
+}
+
+/** Whether a default is a document, whose members the scope of another rule must not excuse. */
+const hasStrictDefault = ({ equality, isOneRule }: RuleNode, { scope }: Above): boolean =>
+  !isOneRule && scope.length > 0 && equality.some(isDefault) && equality.some(isOneOf("json"));
 
 /** Whether a normalizer can make two keys equal although they are not the same scalar after normalizing. */
 const needsComparing = (term: Term) =>

@@ -14,6 +14,7 @@ const RULE_FIELDS = [
   "ignoreChanges",
   "scope",
   "blanks",
+  "strictDefault",
   "extraKeys",
   "optional",
   "block",

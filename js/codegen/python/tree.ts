@@ -86,6 +86,9 @@ def compare(old: Any, new: Any, rule: dict[str, Any]) -> int:
     if element:  # Beside an empty list, a single value is an added or removed element.  @singleValues
         removed, added = (MISSING if side == [] else side for side in (before, after))  @singleValues
         return {{itemScope:compare_item}}{{!itemScope:action_for}}(removed, added, element)  @singleValues
+    # If the default stands for one side, the value is set or removed with all its keys.  @strictDefault @scope
+    if rule.get("strict_default") and any(side in (MISSING, None, "") for side in (old, new)):  @strictDefault @scope
+        rule = dict(rule, scope=[]{{extraKeys:, extra_keys=[]}})  @strictDefault @scope
     if isinstance(before, dict) and isinstance(after, dict):
         before = respelled(before, after) if rule.get("ignore_key_case") else before  @ignoreKeyCase
         pairs = pair_keys(before, after, rule).values()

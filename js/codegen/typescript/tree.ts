@@ -53,6 +53,7 @@ type Rule = {
   scope?: Relation[];  @scope
   /** The values that count as an omitted key. */  @blanks
   blanks?: unknown[];  @blanks
+  strictDefault?: boolean;  @strictDefault
   extraKeys?: string[];  @extraKeys
   optional?: unknown[];  @optional
   block?: boolean;  @block
@@ -127,6 +128,8 @@ function compare(old: unknown, now: unknown, rule: Rule): number {
     if (isExcused(removed, added, element)) return SAME;  @singleValues @itemScope
     return actionFor(removed, added, element);  @singleValues
   }  @singleValues
+  // If the default stands for one side, the value is set or removed with all its keys.  @strictDefault @scope
+  if (rule.strictDefault && !(old && now)) rule = { ...rule, scope: []{{extraKeys:, extraKeys: []}} };  @strictDefault @scope
   if (isObject(before) && isObject(after)) {
     const actions = compareKeys(before, after, rule);  @!ignoreKeyCase
     const matched = rule.ignoreKeyCase ? respelled(before, after) : before;  @ignoreKeyCase

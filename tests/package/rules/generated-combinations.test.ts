@@ -39,6 +39,19 @@ const DISK = applied({ a: { kind: 1, tier: 1, pin: 1 } }, { a: { kind: 1, tier: 
 
 const CASES: Case[] = [
   {
+    name: "the scope of another rule excuses no member against a default document",
+    rules: {
+      "*": "allow-extra",
+      a: ["json", 'default("{}")', "immutable"],
+      b: ["json", 'default("{}")', "allow-extra"],
+    },
+    pairs: [
+      [{ a: '{"k":1}' }, { a: null }, "replace"],
+      [{ a: '{"k":1}' }, { a: "{}" }, "same"],
+      [{ b: '{"k":1}' }, { b: null }, "same"],
+    ],
+  },
+  {
     name: "a default passes through the normalizers before it",
     rules: {
       wait: ["duration", 'default("1h")', "immutable"],

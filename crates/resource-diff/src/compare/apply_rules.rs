@@ -229,10 +229,28 @@ impl Differences {
                 if old.kind(old_node) == new.kind(new_node) =>
             {
                 let base = self.open_site(site, terms, (old, old_node), (new, new_node));
+                if self.is_filled_by_default(site) {
+                    self.set_last_rule_state(self.rule_state(base).without_scope());
+                }
                 self.compare_inside(site, base, terms);
             }
             (old, new) => self.compare_as_lists(site, old, new, terms),
         }
+    }
+
+    /// Whether a `default` supplies one of two documents, and the scope comes from another rule. The value is
+    /// then set or removed as a whole, so `"*": "allow-extra"` must not excuse each of its members.
+    fn is_filled_by_default(&self, site: DiffSite) -> bool {
+        let resolved = &self.rule_state(site.path).resolved;
+        if !has_equality(resolved.equalities(), EqualityWord::Default)
+            || resolved.equalities_beside_scope().is_some()
+        {
+            return false;
+        }
+
+        let is_unset =
+            |side| self.normal_value(site, side).is_some_and(|(value, _)| normalize::is_empty_value(&value));
+        is_unset(Side::Old) || is_unset(Side::New)
     }
 
     /// Compares two values, of which at least one is not written as a list, by their elements.

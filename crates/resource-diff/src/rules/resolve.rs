@@ -152,6 +152,14 @@ impl RuleState {
         self.level.is_empty() && self.resolved.equality.is_none() && is_inherited
     }
 
+    #[must_use]
+    pub(crate) fn without_scope(&self) -> Self {
+        RuleState {
+            level: self.level.clone(),
+            resolved: ResolvedRules { scope: None, ..self.resolved.clone() },
+        }
+    }
+
     /// The same state without its normalizers.
     #[must_use]
     pub(crate) fn without_equality(&self) -> Self {

@@ -248,3 +248,17 @@ fn a_blank_is_set_if_the_scope_and_the_normalizer_are_in_different_rules() {
         {"password": ""}, {"password": "p"} => Update;
     }
 }
+
+#[test]
+fn the_scope_of_another_rule_excuses_no_member_against_a_default_document() {
+    table! {
+        rules {"*": "allow-extra", "a": ["json", "default(\"{}\")", "immutable"]}
+        {"a": "{\"k\": 1}"}, {}          => Replace;
+        {"a": "{\"k\": 1}"}, {"a": null} => Replace;
+        {"a": "{\"k\": 1}"}, {"a": "{}"} => NoOp;
+        {"a": "{ }"},        {}          => NoOp;
+
+        rules {"a": ["default(\"{}\")", "json", "allow-extra", "immutable"]}
+        {"a": "{\"k\": 1}"}, {} => NoOp;
+    }
+}
