@@ -1,7 +1,7 @@
 // `detect` searches valid JSON as text only if it may wrap a tool's output.
 
 import { expect, test } from "vitest";
-import { detect } from "whyreplace";
+import { detect, gate, review } from "whyreplace";
 import { planFormats } from "../../support/plan-formats.js";
 
 const PLANS = planFormats("delete");
@@ -36,4 +36,15 @@ test.each([
 test("other JSON is no plan", () => {
   const items = [{ time: 1, note: "Managed by Terraform\nDIFF size: old=1 new=2" }];
   expect(detect(JSON.stringify({ items }))).toMatchObject({ format: "refused", confidence: "none" });
+});
+
+test("a saved report is not read as a Pulumi preview without steps", () => {
+  const saved = review(
+    '  # aws_db_instance.main will be destroyed\n  - resource "aws_db_instance" "main" {\n',
+  ).toJSON();
+  expect(saved.diagnostics).not.toEqual([]);
+
+  const reread = review(JSON.stringify(saved));
+  expect(reread.format).toBe("refused");
+  expect(gate(reread, { failOn: ["destroy"] }).result).toBe("undecided");
 });

@@ -71,7 +71,9 @@ const EXPORT: Hint = Hint {
 const SUMMARY: Hint = Hint { what: "a Pulumi run summary, which omits values", todo: PREVIEW };
 
 fn is_preview(document: Cursor) -> bool {
-    let has_messages = || document.elements_of("diagnostics").any(|each| each.has("message"));
+    // A saved report has such messages too. As a preview without steps, it would pass every gate.
+    let has_messages =
+        || !document.has("schema") && document.elements_of("diagnostics").any(|each| each.has("message"));
     document.has("changeSummary")
         || has_messages()
         || document.elements_of("steps").any(|step| step.has("op") && step.has("urn"))
