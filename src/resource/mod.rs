@@ -16,7 +16,7 @@ mod review;
 mod verdict;
 
 pub use equivalence::{KnownValue, is_generated_value, is_masked_by_service, is_timestamp};
-pub use explain::{Assessment, SideLabels, referenced_member};
+pub use explain::{Assessment, SideLabels, identifying_member};
 pub use review::{
     AssessedDifference, DisplayContext, ExplainedDecision, FindingFilter, ProviderAnswers, ReviewCache,
     ReviewedResource, RowFacts, clear_member_order, remote_diagnostics, secret_paths, with_unknown_members,

@@ -9,7 +9,7 @@ use crate::pair::conclusion::{
 use crate::providers::stored_digest::holds_stored_digest;
 use crate::read::excerpt::Excerpt;
 use crate::read::objects::StreamPart;
-use crate::resource::{is_masked_by_service, referenced_member};
+use crate::resource::{identifying_member, is_masked_by_service};
 use crate::schema::{
     Action, Cause, ChangeKind, Classification, DiffRow, FixWhen, PairEdit, PairEditKind, ValueType,
 };
@@ -205,20 +205,25 @@ impl EditedValue<'_, '_> {
 
     /// Whether restoring the old value would put a literal in the place of a reference.
     fn would_replace_reference(&self) -> bool {
-        let gains_one = |part: &&PairDifference| part.context.as_ref().is_some_and(gains_reference);
+        let gains_one = |part: &&PairDifference| {
+            let Some(context) = &part.context else { return false };
+
+            // If Old equals only a member such as `region`, the object may be another resource.
+            let is_unidentified_object = part.assessed.cause == Cause::Reference
+                && context.sides()[1].is_some_and(Cursor::is_map)
+                && identifier(context).is_none();
+            is_unidentified_object || gains_reference(context)
+        };
         let restores_value =
             |part: &&PairDifference| part.context.is_some_and(|context| context.old.is_some());
 
         self.parts.iter().any(gains_one) && self.parts.iter().any(restores_value)
     }
 
-    /// If New has an object where Old has its ID, the key of that ID. A `ref` rule decides which key it is.
+    /// If New has an object where Old has its ID, the key of that ID.
     fn id_key(&self) -> Option<String> {
-        let [Some(old), Some(new)] = self.context.sides() else { return None };
-        let (key, id) = match self.context.resolved().equalities().iter().find_map(Term::reference_key) {
-            Some(key) => (key.to_owned(), new.get(key)?),
-            None => referenced_member(new, old)?,
-        };
+        let old = self.context.sides()[0]?;
+        let (key, id) = identifier(&self.context)?;
 
         // An ID that has another type or spelling would still differ, so it is no such key.
         (id.kind() == old.kind() && id.written()? == old.written()?).then_some(key)
@@ -301,5 +306,14 @@ impl EditedValue<'_, '_> {
             undoes: None,
         };
         DocumentEdit { path: path.clone(), json: json.map(str::to_owned), shown }
+    }
+}
+
+/// The member by which Old may refer to an object in New. A `ref` rule decides which one it is.
+fn identifier<'c>(context: &'c SiteContext) -> Option<(String, Cursor<'c>)> {
+    let [Some(old), Some(new)] = context.sides() else { return None };
+    match context.resolved().equalities().iter().find_map(Term::reference_key) {
+        Some(key) => Some((key.to_owned(), new.get(key)?)),
+        None => identifying_member(new, old),
     }
 }

@@ -29,7 +29,7 @@ pub use message::{
     Consequence, GroupFacts, MessageFacts, SideLabels, group_message, group_reason, message, replace_reason,
 };
 pub use quoted::value_names;
-pub use suggest::reference::referenced_member;
+pub use suggest::reference::identifying_member;
 
 use crate::schema::TextPart;
 use json_diff::kinds::ValueType;

@@ -106,17 +106,28 @@ describe("an object in the place of its ID", () => {
   test.each<[unknown, object, string[], string, string | undefined]>([
     ["a", { name: "a", id: "a" }, [], "pass-id", undefined],
     ["arn:1", { id: "r-1", arn: "arn:1" }, [], "pass-id", "arn"],
+    ["a", { region: "a", selfLink: "a" }, [], "pass-id", "selfLink"],
+    ["a", { id: "b", login: "a" }, ["ref(login)"], "pass-id", "login"],
     [41, { rack_id: 41 }, [], "pass-id", "rack_id"],
     ["a", { id: "a", name: "a" }, ["ref(name)"], "pass-id", "name"],
     ["a", { id: "b", name: "a" }, ["ref"], "restore", undefined],
     ["41", { id: 41 }, ["ref", "integer"], "restore", undefined],
     [{ id: "a" }, { id: "a", size: 2 }, ["ref"], "restore", undefined],
-    ["a", { id: "b", login: "a" }, ["secret"], "restore-secret", undefined],
+    ["a", { id: "b", name: "a" }, ["secret"], "restore-secret", undefined],
   ])("from %j to %j under %j, the edit is %s, of the member %s", (before, after, rule, kind, member) => {
     const { fix } = compared(before, after, {
       rules: { "*": { target: ["immutable", ...rule] } },
     }).conclusion;
     expect(fix?.edits.map((edit) => [edit.kind, edit.member])).toEqual([[kind, member]]);
+  });
+
+  test.each(["region", "createdBy", "site_id"])("gets no edit if Old equals only its %s", (key) => {
+    const { fix } = compared(
+      "a",
+      { id: "b", name: "c", [key]: "a" },
+      { rules: { "*": { target: "immutable" } } },
+    ).conclusion;
+    expect(fix).toMatchObject({ edits: [], unavoidable: ["target"] });
   });
 
   test("is told to pass another member by its name, also in a security setting", () => {

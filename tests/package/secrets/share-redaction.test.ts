@@ -217,10 +217,10 @@ test("spellings lose their source ranges", () => {
 });
 
 test("a link does not name the member to pass, which is part of a value", () => {
-  const report = compared('{"role": "a"}', '{"role": {"canary": "a"}}', {
+  const report = compared('{"role": "a"}', '{"role": {"canary_id": "a"}}', {
     rules: { "*": { role: "immutable" } },
   });
 
-  expect(report.conclusion?.fix?.edits).toMatchObject([{ kind: "pass-id", member: "canary" }]);
+  expect(report.conclusion?.fix?.edits).toMatchObject([{ kind: "pass-id", member: "canary_id" }]);
   expect(JSON.stringify(typesOnly(report))).not.toContain("canary");
 });

@@ -34,8 +34,14 @@ pub fn reference_words(context: &SiteContext) -> Option<ReferenceWords> {
     })
 }
 
-/// The member of an object that equals a scalar and may identify the object. An ID comes first.
-pub fn referenced_member<'d>(object: Cursor<'d>, scalar: Cursor) -> Option<(String, Cursor<'d>)> {
+/// The member of an object that equals a scalar, if its key shows that it identifies the object.
+pub fn identifying_member<'d>(object: Cursor<'d>, scalar: Cursor) -> Option<(String, Cursor<'d>)> {
+    referenced_member(object, scalar).filter(|(key, _)| is_id(key, object) || is_other_identifier(key))
+}
+
+/// The member of an object that equals a scalar and may identify the object. An ID comes first, and then
+/// another identifier.
+fn referenced_member<'d>(object: Cursor<'d>, scalar: Cursor) -> Option<(String, Cursor<'d>)> {
     if object.is_special() || !matches!(scalar.kind(), NodeKind::String | NodeKind::Number) {
         return None;
     }
@@ -48,7 +54,12 @@ pub fn referenced_member<'d>(object: Cursor<'d>, scalar: Cursor) -> Option<(Stri
     // Match a member other than the ID only if both are strings. A number can happen to
     // equal a count or size.
     let is_same_string = |value: &Cursor| [value.kind(), scalar.kind()] == [NodeKind::String; 2];
-    id.or_else(|| equal.iter().find(|(key, value)| is_same_string(value) && !is_class(key))).cloned()
+    let others = equal.iter().filter(|(key, value)| is_same_string(value) && !is_class(key));
+    id.or_else(|| others.min_by_key(|(key, _)| !is_other_identifier(key))).cloned()
+}
+
+fn is_other_identifier(key: &str) -> bool {
+    ["arn", "name", "selflink", "urn"].contains(&fold_name(key).as_str())
 }
 
 /// Many objects share such a member, so a rule for it would hide a change of the others.
