@@ -57,8 +57,19 @@ fn whole_documents(
     Ok(Documents { identical, are_objects, ..Documents::new(old, new) })
 }
 
+fn excerpt_documents(pair: ExcerptPair, options: &Options) -> Documents {
+    let [old, new] = pair.documents.map(Rc::new);
+    let objects = (!pair.objects.is_empty()).then(|| Rc::new(pair.objects));
+    Documents {
+        excerpt: Some(Rc::new(pair.excerpt)),
+        objects,
+        may_be_labeled: options.may_be_labeled,
+        ..Documents::new(old, new)
+    }
+}
+
 fn with_stream_objects(documents: Documents, limits: Limits) -> Documents {
-    match stream_objects([&documents.old, &documents.new], limits) {
+    match stream_objects([&documents.old, &documents.new], documents.excerpt.as_deref(), limits) {
         Some(Ok(objects)) => {
             Documents { objects: Some(Rc::new(objects)), stream: Some(StreamPart::Paired), ..documents }
         }
@@ -111,7 +122,10 @@ impl Comparison {
                     Err(problem) => Comparison::refused_for(problem),
                 }
             }
-            Ok(pair) => Comparison::of_excerpt(pair, extra, options),
+            Ok(pair) => {
+                let documents = with_stream_objects(excerpt_documents(pair, &options), limits);
+                Comparison::of_pair(documents, extra, options)
+            }
             Err(failures) => Comparison::refused_pair(*failures, extra),
         }
     }
@@ -119,21 +133,9 @@ impl Comparison {
     /// Compares the two sides of a line diff, or of the `diff` member of an Ansible result. Returns `None` for other input.
     pub fn of_diff(text: Vec<u8>, extra: ExtraInputs, options: Options) -> Option<Comparison> {
         Some(match excerpt::read_diff(text, limits(options.limits))? {
-            Ok(pair) => Comparison::of_excerpt(pair, extra, options),
+            Ok(pair) => Comparison::of_pair(excerpt_documents(pair, &options), extra, options),
             Err(failure) => Comparison::refused_pair([Some(failure), None], extra),
         })
-    }
-
-    fn of_excerpt(pair: ExcerptPair, extra: ExtraInputs, options: Options) -> Comparison {
-        let [old, new] = pair.documents.map(Rc::new);
-        let objects = (!pair.objects.is_empty()).then(|| Rc::new(pair.objects));
-        let documents = Documents {
-            excerpt: Some(Rc::new(pair.excerpt)),
-            objects,
-            may_be_labeled: options.may_be_labeled,
-            ..Documents::new(old, new)
-        };
-        Comparison::of_pair(documents, extra, options)
     }
 
     fn refused_pair([old, new]: [Option<ParseFailure>; 2], extra: ExtraInputs) -> Comparison {

@@ -1,6 +1,6 @@
 //! The objects of an input that has several: a line diff, or two streams of manifests.
 
-use super::excerpt::edited_source;
+use super::excerpt::{Excerpt, edited_source};
 use crate::providers::kubernetes::PairedStreams;
 use json_diff::json::{Document, Limits, NodeKind};
 use json_diff::pulumi_value;
@@ -24,12 +24,22 @@ pub enum StreamPart {
     Strays,
 }
 
-/// Returns `None` unless the documents are streams of manifests.
+/// Returns `None` unless the documents are streams of manifests. Each object of an excerpt is one too.
 pub fn stream_objects(
     documents: [&Document; 2],
+    excerpt: Option<&Excerpt>,
     limits: Limits,
 ) -> Option<Result<Vec<InputObject>, PairingObstacle>> {
-    Some(pair_streams(documents)?.and_then(|streams| objects_of(streams, documents, limits)))
+    let streams = pair_streams(documents)?;
+    if excerpt.is_some() && streams.as_ref().is_ok_and(PairedStreams::may_omit_partner) {
+        return None;
+    }
+
+    let mut objects = streams.and_then(|streams| objects_of(streams, documents, limits));
+    for object in objects.iter_mut().flatten() {
+        object.excerpt = excerpt.map(|whole| Rc::new(whole.of_object(&object.documents)));
+    }
+    Some(objects)
 }
 
 /// The strays come last, as one more object.
@@ -54,7 +64,7 @@ fn objects_of(
 impl InputObject {
     /// `None` in a line diff.
     pub fn stream_part(&self) -> Option<StreamPart> {
-        if self.excerpt.is_some() {
+        if self.excerpt.as_ref().is_some_and(|excerpt| excerpt.object_key.is_some()) {
             return None;
         }
 

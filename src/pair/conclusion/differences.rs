@@ -243,6 +243,10 @@ fn pair_differences<'r>(
         let may_be_resolved = may_hold_resolved_values
             && context.is_some_and(|context| context.old.is_some() && gains_reference(&context));
 
+        let may_have_other_parent = reviewed.documents.excerpt.as_ref().is_some_and(|excerpt| {
+            context.iter().chain(&members).any(|each| excerpt.may_hide_parent(each.sides()))
+        });
+
         let is_already_live =
             reviewed.has_three_sides() && assessed.class == Classification::Same(SettledBy::BuiltIn);
 
@@ -253,7 +257,7 @@ fn pair_differences<'r>(
             forces_as_written: !is_settled_by_facts
                 && !is_already_live
                 && (assessed.forces_replace || forces_strictly),
-            is_undecided: is_in(&conditional) || assessed.path.has_hidden_parent(),
+            is_undecided: is_in(&conditional) || assessed.path.has_hidden_parent() || may_have_other_parent,
             closed_string: None,
             is_unlisted: is_in(&unlisted),
             is_unmatched: facts.is_some_and(|facts| facts.is_unmatched(&assessed.path))

@@ -53,19 +53,20 @@ impl PairedObject {
     }
 }
 
-/// `None` unless the documents are two whole streams or manifests.
+/// `None` unless the documents are two whole streams or manifests, or paired excerpts of streams.
 pub fn stream_pairing(whole: &ComparedPair) -> Option<StreamPairing> {
     let documents = whole.stated.documents();
+    let is_excerpt = documents.excerpt.is_some();
     let streams = match documents.stream {
-        None if documents.excerpt.is_none() => return lone_pairing(&whole.stated),
+        None if !is_excerpt => return lone_pairing(&whole.stated),
         Some(StreamPart::Paired) => pair_streams([&documents.old, &documents.new])?.ok()?,
-        Some(StreamPart::Unpaired(obstacle)) => {
+        Some(StreamPart::Unpaired(obstacle)) if !is_excerpt => {
             return Some(StreamPairing { obstacle: Some(obstacle.reason()), ..StreamPairing::default() });
         }
-        None | Some(StreamPart::Object | StreamPart::Strays) => return None,
+        _ => return None,
     };
 
-    let obstacle = streams.gate_obstacle();
+    let obstacle = if is_excerpt { Some("the input is only an excerpt") } else { streams.gate_obstacle() };
     let mut objects = Vec::new();
     for (position, pair) in streams.pairs.into_iter().enumerate() {
         let index = whole.objects.binary_search_by_key(&position, |listed| listed.position).ok();

@@ -13,6 +13,7 @@ use super::helm::{hook_events, is_hook};
 use super::{is_list, is_manifest, is_object};
 use crate::providers::facts::kubernetes::{is_live_object, namespace_of};
 use json_diff::json::{Document, NodeKind};
+use json_diff::pulumi_value::OMITTED;
 use resource_diff::syntax::cursor::{Cursor, documents};
 use std::collections::BTreeMap;
 
@@ -27,6 +28,13 @@ pub struct PairedStreams<'d> {
 }
 
 impl PairedStreams<'_> {
+    /// Whether `...` stands for whole objects, so that one on a single side may be neither added nor removed.
+    pub fn may_omit_partner(&self) -> bool {
+        let is_omitted = |stray: &Cursor| stray.str().is_some_and(|text| text == OMITTED);
+        self.strays.iter().flatten().any(is_omitted)
+            && self.pairs.iter().any(|pair| pair.sides.iter().any(Option::is_none))
+    }
+
     /// Why the pairs may not be all that changes.
     pub fn gate_obstacle(&self) -> Option<&'static str> {
         let side = |index: usize| self.pairs.iter().filter_map(move |pair| pair.sides[index]);
@@ -218,9 +226,9 @@ impl ObjectIdentity {
         let name = manifest.get("metadata").and_then(|metadata| metadata.get("name")?.written());
         ObjectIdentity {
             kind: manifest.text_of("kind").unwrap_or_default(),
-            name: name.unwrap_or_default(),
+            name: name.filter(|name| name != OMITTED).unwrap_or_default(),
             group: version.split_once('/').map_or("", |(group, _)| group).to_owned(),
-            namespace: namespace_of(manifest),
+            namespace: namespace_of(manifest).filter(|namespace| namespace != OMITTED),
         }
     }
 

@@ -35,7 +35,7 @@ pub fn read(source: &Source, limits: Limits) -> Option<ExcerptPair> {
     let excerpt = Excerpt {
         notes,
         header: Some(LineDiffHeader::default()),
-        secrets: paths_in_partial(&documents),
+        secrets: paths_in_partial(documents.each_ref()),
         ..Excerpt::default()
     };
     Some(ExcerptPair { documents, excerpt, objects: Vec::new() })

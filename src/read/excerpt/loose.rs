@@ -12,7 +12,7 @@
 use super::omissions::{has_dots, mark_omitted};
 use super::pair::{Excerpt, ExcerptPair, edited_source, note};
 use super::secrets::paths_in_partial;
-use super::yaml_dots::{gap_edits, indented_edits};
+use super::yaml_dots::{gap_edits, indented_edits, ranges_after_gaps};
 use crate::read::parsing::literal::tokens;
 use crate::read::parsing::{self, ELLIPSIS_KEY, is_yaml};
 use crate::read::tools::common::edit::TextEdit;
@@ -21,6 +21,7 @@ use json_diff::diagnostic::Code;
 use json_diff::json::{Document, Limits, NodeKind, ParseFailure, Source};
 use resource_diff::syntax::cursor::Cursor;
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 const WITHOUT_BRACES: &str = "read as members of an object, which may have others";
 const ABBREVIATED: &str = "`...` stands for omitted parts, which are not compared";
@@ -53,10 +54,13 @@ pub fn read_pasted(
 
     let documents = mark_omitted([old, new], limits);
     let is_partial = [old_note, new_note].into_iter().flatten().any(|note| note != ESCAPED);
-    let secrets = if is_partial { paths_in_partial(&documents) } else { Vec::new() };
+    let secrets = if is_partial { paths_in_partial(documents.each_ref()) } else { Vec::new() };
+    let after_gaps = Rc::new(documents.each_ref().map(|document| {
+        document.source().original().map(|input| ranges_after_gaps(input.text())).unwrap_or_default()
+    }));
     Ok(ExcerptPair {
         documents,
-        excerpt: Excerpt { notes, secrets, ..Excerpt::default() },
+        excerpt: Excerpt { notes, secrets, after_gaps, ..Excerpt::default() },
         objects: Vec::new(),
     })
 }

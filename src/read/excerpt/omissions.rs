@@ -3,6 +3,7 @@
 //! Against `{"name": "a", "size": 5}`, `{"name": "a", ...}` becomes `{"size": OMITTED, "name": "a"}`.
 
 use super::pair::edited_source;
+use crate::providers::kubernetes::pair_streams;
 use crate::read::parsing::literal::tokens;
 use crate::read::parsing::{self, ELLIPSIS_KEY};
 use crate::read::tools::common::edit::TextEdit;
@@ -61,7 +62,9 @@ fn with_omitted(own: &Document, other: &Document, limits: Limits) -> Option<Docu
     }
 
     let mut insertions = Vec::new();
-    add_insertions(Cursor::root(own), Cursor::root(other), MAX_DEPTH, &mut insertions);
+    for [own, other] in counterparts([own, other]) {
+        add_insertions(own, other, MAX_DEPTH, &mut insertions);
+    }
     insertions.order_by_key(|(range, _)| range.start);
 
     // Drop the warning on each `...`, which the excerpt's note replaces, and duplicate keys, which the parser
@@ -73,6 +76,16 @@ fn with_omitted(own: &Document, other: &Document, limits: Limits) -> Option<Docu
     let source = edited_source(&source, &ellipsis_removals(source.text()));
     let marked = pulumi_value::read_part(&source, source.whole(), limits).ok()?;
     Some(marked.with_problems(problems.collect()))
+}
+
+/// The values that describe the same thing: the paired objects of two streams, or else the documents.
+fn counterparts(documents: [&Document; 2]) -> Vec<[Cursor<'_>; 2]> {
+    match pair_streams(documents) {
+        Some(Ok(streams)) if !streams.may_omit_partner() => {
+            streams.pairs.iter().filter_map(|pair| Some([pair.sides[0]?, pair.sides[1]?])).collect()
+        }
+        _ => vec![documents.map(Cursor::root)],
+    }
 }
 
 /// Removes each `...` member from JSON, so that it is not reported as a key. An object keeps one if it has nothing else to show that it

@@ -1,12 +1,14 @@
 //! The result of every excerpt reader.
 
 use super::header::{DiffSource, KubernetesName, LineDiffHeader};
+use super::secrets::paths_in_partial;
 use crate::read::tools::common::edit::edited;
 use crate::schema::Input;
 use crate::secrets::{NameKind, SecretEvidence, SecretList};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, Origin, Source};
 use json_diff::path::Path;
+use resource_diff::syntax::cursor::Cursor;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -37,9 +39,21 @@ pub struct Excerpt {
     pub object_sources: Vec<DiffSource>,
     /// For one of those, its key in the whole documents.
     pub object_key: Option<String>,
+    /// The parts of the old and the new input whose parent key an unindented `...` may hide.
+    pub after_gaps: Rc<[Vec<Range<usize>>; 2]>,
 }
 
 impl Excerpt {
+    /// The excerpt for one object of two streams.
+    pub fn of_object(&self, [old, new]: &[Rc<Document>; 2]) -> Excerpt {
+        Excerpt {
+            notes: self.notes.clone(),
+            secrets: paths_in_partial([old, new]),
+            after_gaps: Rc::clone(&self.after_gaps),
+            ..Excerpt::default()
+        }
+    }
+
     pub fn is_line_diff(&self) -> bool {
         self.header.is_some() || !self.object_sources.is_empty()
     }
@@ -54,6 +68,15 @@ impl Excerpt {
     pub fn is_accepted(&self) -> bool {
         self.unread_hunks == 0
             && self.header.as_ref().is_some_and(|header| header.source == DiffSource::Kubectl)
+    }
+
+    /// Whether the old or the new value may have another parent than its path says.
+    pub fn may_hide_parent(&self, sides: [Option<Cursor>; 2]) -> bool {
+        sides.iter().zip(self.after_gaps.iter()).any(|(value, ranges)| {
+            let Some(value) = value else { return false };
+            let offset = value.location().0.source().original_offset(value.span().start) as usize;
+            ranges.iter().any(|range| range.contains(&offset))
+        })
     }
 
     pub fn kubernetes_name(&self) -> Option<&KubernetesName> {
@@ -72,7 +95,7 @@ pub struct UnreadPart {
 pub struct InputObject {
     pub name: String,
     pub documents: [Rc<Document>; 2],
-    /// Set in a line diff.
+    /// Set in a line diff, and in streams that have `...`.
     pub excerpt: Option<Rc<Excerpt>>,
 }
 

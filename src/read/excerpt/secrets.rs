@@ -63,18 +63,27 @@ pub struct SecretScope {
 type Scopes = BTreeMap<Path, Rc<SecretScope>>;
 
 /// For two documents that may omit members, such as their `kind`.
-pub fn paths_in_partial(documents: &[Document; 2]) -> Vec<(Path, SecretEvidence)> {
-    let kinds = documents.each_ref().map(|document| Cursor::root(document).text_of("kind"));
+pub fn paths_in_partial(documents: [&Document; 2]) -> Vec<(Path, SecretEvidence)> {
+    let kinds = documents.map(|document| Cursor::root(document).text_of("kind"));
     let shown: Vec<&str> =
         kinds.iter().flatten().map(String::as_str).filter(|kind| *kind != OMITTED).collect();
 
+    // If an object has data that its kind does not explain, the omitted lines may hide the start of a Secret.
+    let has_foreign_data = documents
+        .map(Cursor::root)
+        .iter()
+        .any(|object| object.has("stringData") || (object.has("data") && !shown.contains(&"ConfigMap")));
+    let kind = match ObjectKind::stated(&shown) {
+        Some(ObjectKind::Other) if has_foreign_data => ObjectKind::Unknown,
+        stated => stated.unwrap_or_default(),
+    };
+
     let mut scopes = BTreeMap::new();
-    let kind = ObjectKind::stated(&shown).unwrap_or_default();
     scopes.insert(Path::default(), Rc::new(SecretScope { kind, ..SecretScope::default() }));
     paths(documents, &scopes)
 }
 
-pub fn paths(documents: &[Document; 2], scopes: &Scopes) -> Vec<(Path, SecretEvidence)> {
+pub fn paths(documents: [&Document; 2], scopes: &Scopes) -> Vec<(Path, SecretEvidence)> {
     let mut search = ExcerptSecrets { scopes, path: Path::default(), found: Vec::new() };
     let scope = &scopes.get(&Path::default()).cloned().unwrap_or_default();
     for document in documents {
@@ -87,11 +96,10 @@ pub fn paths(documents: &[Document; 2], scopes: &Scopes) -> Vec<(Path, SecretEvi
 }
 
 /// In a list that grows or shrinks, an index selects another element on each side, and would have the whole list redacted.
-fn at_any_position(path: Path, documents: &[Document; 2]) -> Path {
+fn at_any_position(path: Path, documents: [&Document; 2]) -> Path {
     let is_resized = |depth: usize| {
         let list = Path(path.0[..depth].to_vec());
-        let lengths =
-            documents.each_ref().map(|document| Some(Cursor::at(document, list.find(document)?).length()));
+        let lengths = documents.map(|document| Some(Cursor::at(document, list.find(document)?).length()));
         matches!(lengths, [Some(old), Some(new)] if old != new)
     };
     let is_member = matches!(path.0.last(), Some(Step::Key(_)));

@@ -11,7 +11,8 @@
 //! ```
 //!
 //! A gap is a run of dots that are unindented, or that precede all content. In YAML itself, unindented dots
-//! end a document. They still do if nothing follows them, or clearly another document.
+//! end a document. They still do if nothing follows them, or clearly another document. A gap also continues
+//! each list or object that ends at it.
 
 use crate::read::parsing::is_yaml;
 use crate::read::parsing::literal::tokens;
@@ -22,6 +23,9 @@ use std::ops::Range;
 
 const MEMBER: &str = "\"...\": ";
 const ELEMENT: &str = "- ";
+
+/// Deeper lists and objects are not continued. The limit bounds the text that a gap adds.
+const MAX_MARKED_DEPTH: usize = 50;
 
 /// Closes the gaps inside documents. Returns no edits for a text that is not YAML.
 pub fn gap_edits(text: &str) -> Vec<(Range<usize>, String)> {
@@ -48,12 +52,32 @@ pub fn gap_edits(text: &str) -> Vec<(Range<usize>, String)> {
                 above = LinesAbove::default();
             } else {
                 edits.extend(above.omitted_value(line));
-                edits.push((gap, [&line[..indent], above.opening_like(line)].concat()));
+                edits.push((
+                    gap,
+                    [&above.omitted_ends(line), &line[..indent], above.opening_like(line)].concat(),
+                ));
             }
         }
         above.add(offset, line);
     }
     edits
+}
+
+/// The lines whose parent key a gap may hide: from each gap to the next top-level key or document.
+pub fn ranges_after_gaps(text: &str) -> Vec<Range<usize>> {
+    let Some(text) = &text_to_search(text) else { return Vec::new() };
+
+    let mut ranges = Vec::new();
+    let mut gap = None;
+    for (offset, line) in lines(text) {
+        if indentation(line) == 0 && is_dots(line) {
+            gap = gap.or(Some(offset));
+        } else if line.starts_with("---") || top_key(line).is_some() {
+            ranges.extend(gap.take().map(|start| start..offset));
+        }
+    }
+    ranges.extend(gap.map(|start| start..text.len()));
+    ranges
 }
 
 /// The offset of the first line with content, if the text is YAML.
@@ -70,6 +94,10 @@ struct LinesAbove<'t> {
     block_scalar_indent: Option<usize>,
     /// The last line and its offset.
     last: (usize, &'t str),
+    /// The lists and objects around the last line, outermost first: their column, and how an entry opens.
+    containers: Vec<(usize, &'static str)>,
+    /// Lines that are indented further continue a scalar.
+    scalar_indent: Option<usize>,
 }
 
 impl<'t> LinesAbove<'t> {
@@ -84,6 +112,41 @@ impl<'t> LinesAbove<'t> {
         self.top_keys.extend(top_key(line));
         self.block_scalar_indent = block_scalar_owner(line);
         self.last = (offset, line);
+        if self.scalar_indent.is_none_or(|outer| indentation(line) <= outer) {
+            self.enter_containers(line);
+            self.scalar_indent = scalar_owner(line);
+        }
+    }
+
+    fn enter_containers(&mut self, line: &str) {
+        let mut column = indentation(line);
+
+        // The dashes of a list may be in the column of its key, whose object then stays open.
+        let is_left = |&mut (open, opening): &mut (usize, &str)| {
+            open > column || (open == column && (opening == ELEMENT || !is_element(line)))
+        };
+        while self.containers.pop_if(is_left).is_some() {}
+
+        while is_element(&line[column..]) {
+            self.containers.push((column, ELEMENT));
+            column += 1 + indentation(&line[column + 1..]);
+        }
+        if is_member(&line[column..]) {
+            self.containers.push((column, MEMBER));
+        }
+    }
+
+    /// A line of dots for each list or object that ends at a gap, which may hide its last entries.
+    fn omitted_ends(&self, next: &str) -> String {
+        let indent = indentation(next);
+        let mut text = String::new();
+        for &(column, opening) in self.containers.iter().take(MAX_MARKED_DEPTH).rev() {
+            let is_list_before_key = column == indent && opening == ELEMENT && !is_element(next);
+            if column > indent || is_list_before_key {
+                text.extend([&" ".repeat(column), opening, "...\n"]);
+            }
+        }
+        text
     }
 
     fn is_in_scalar(&self, line: &str) -> bool {
@@ -204,6 +267,16 @@ fn is_dots(line: &str) -> bool {
 
 fn is_element(line: &str) -> bool {
     line.split_whitespace().next() == Some("-")
+}
+
+/// Whether a text starts with a key in block style.
+fn is_member(text: &str) -> bool {
+    if text.starts_with(['"', '\'']) {
+        return tokens::string(text).is_some_and(|(_, length)| text[length..].starts_with(':'));
+    }
+
+    let code = without_comment(text);
+    !code.starts_with(['{', '[', '#']) && (code.ends_with(':') || code.contains(": "))
 }
 
 fn is_comment(line: &str) -> bool {

@@ -156,6 +156,105 @@ describe("dots", () => {
     expect(report.findings.filter((each) => each.class === "real").map((each) => each.path)).toEqual([path]);
   });
 
+  test.each([
+    ["zones:\n- a\n- b\nsize: 1\n", "zones:\n- a\n...\nsize: 1\n", ["zones[1]"]],
+    ["spec:\n  a: 1\n  b: 2\nsize: 1\n", "spec:\n  a: 1\n...\nsize: 1\n", ["spec.b"]],
+    [
+      "a:\n  b:\n  - c: 1\n    d: 2\n  - 3\n  e: 4\nf: 5\n",
+      "a:\n  b:\n  - c: 1\n...\nf: 5\n",
+      ["a.b[0].d", "a.b[1]", "a.e"],
+    ],
+    ["a:\n- b: 1\n  c: 2\n- d: 3\n- e: 4\n", "a:\n- b: 1\n...\n- e: 4\n", ["a[0].c", "a[1]"]],
+    ["a:\n  b: |\n    c: 1\n  d: 2\ne: 3\n", "a:\n  b: |\n    c: 1\n...\ne: 3\n", ["a.d"]],
+    ["a:\n- {b: 1}\n- 2\nc: 3\n", "a:\n- {b: 1}\n...\nc: 3\n", ["a[1]"]],
+    ['a:\n- "b: 1"\n- 2\nc: 3\n', 'a:\n- "b: 1"\n...\nc: 3\n', ["a[1]"]],
+    ['a:\n  b: "c\n    d: 1"\n  e: 2\nf: 3\n', 'a:\n  b: "c\n    d: 1"\n...\nf: 3\n', ["a.e"]],
+  ])("in the first column continue what they end: %j against %j", (old, now, paths) => {
+    const { findings } = comparePasted(old, now, {});
+    expect(findings.map((each) => [each.path, each.class]).sort()).toEqual(
+      paths.map((path) => [path, "unknown"]),
+    );
+  });
+
+  test.each([
+    ["metadata:\n  name: web\n...\n  storageClassName: gpN\n", "update-or-replace"],
+    ["metadata:\n  name: web\n...\n  labels:\n    a: b\n\n  storageClassName: gpN\n", "update-or-replace"],
+    ["metadata:\n  name: web\nspec:\n...\n  storageClassName: gpN\n", "replace"],
+    ["metadata:\n  labels:\n    tier: tN\n...\n  name: web\n", "likely-update"],
+    ["spec:\n...\n  volumeMode: Block\nmetadata:\n  labels:\n    tier: tN\n", "likely-update"],
+  ])("in the first column may hide a parent key: %j is %s", (shape, verdict) => {
+    const side = (n: string) => `apiVersion: v1\nkind: PersistentVolumeClaim\n${shape.replace(/N$/m, n)}`;
+    expect(comparePasted(side("1"), side("2"), { facts }).conclusion?.expected.verdict).toBe(verdict);
+  });
+
+  describe("in a stream of manifests", () => {
+    const manifest = (kind: string, rest: string) =>
+      `apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: web\n${rest}`;
+    const claim = (spec: string) => manifest("PersistentVolumeClaim", `spec:\n${spec}`);
+    const settings = (value: string) => manifest("ConfigMap", `data:\n  mode: ${value}\n`);
+    const compareStreams = (old: string[], now: string[], options = {}) =>
+      comparePasted(old.join("---\n"), now.join("---\n"), { facts, ...options });
+    const verdictsOf = ({ objects = [] }: Comparison) =>
+      objects.map(({ report }) => report.conclusion?.expected.verdict);
+
+    test.each([
+      "  storageClassName: CLASS\n...\nstatus:\n  phase: Bound\n",
+      "  volumeMode: Block\n...\n  storageClassName: CLASS\n",
+      "  storageClassName: CLASS\n  ...\n",
+    ])("leave each object its verdict: %j", (spec) => {
+      const side = (value: string) => [claim(spec.replace("CLASS", value)), settings(value)];
+      const report = compareStreams(side("a"), side("b"));
+
+      expect(verdictsOf(report)).toEqual(["replace", "likely-update"]);
+      expect(gate(report, { failOn: ["replace"] }).result).toBe("failed");
+      expect(gate(report, { failOn: ["replace"], except: ["PersistentVolumeClaim"] }).result).toBe(
+        "undecided",
+      );
+      expect(gate(report.objects?.[1]?.report as Comparison, { failOn: ["delete"] }).result).toBe(
+        "undecided",
+      );
+    });
+
+    test("pass no gate, even if no object differs", () => {
+      const stream = [claim("  volumeMode: Block\n"), manifest("Service", "...\nspec:\n  type: NodePort\n")];
+      const report = compareStreams(stream, stream);
+
+      expect(gate(report, { failOn: ["replace"] }).result).toBe("undecided");
+      expect(toText(report)).not.toContain("No changes");
+    });
+
+    test("stand for parts of the same object, wherever it is, and for its namespace", () => {
+      const old = [settings("a"), manifest("Service", "  namespace: shop\nspec:\n  type: NodePort\n")];
+      const { objects } = compareStreams(old, [
+        manifest("Service", "  ...\n...\nstatus: {}\n"),
+        settings("a"),
+      ]);
+
+      expect(objects).toHaveLength(1);
+      expect(objects?.[0]?.report.findings.filter((each) => each.class === "real")).toEqual([]);
+    });
+
+    test("delete no object that they may stand for", () => {
+      const [first, second] = ["a", "b"].map((name) =>
+        JSON.stringify({ apiVersion: "v1", kind: "Service", metadata: { name } }),
+      );
+      const report = comparePasted(`[${first}, ${second}]`, `[${first}, ...]`, { facts });
+      expect(report.findings).toMatchObject([{ class: "unknown" }]);
+    });
+
+    test("leave the secret rules of an object in force", () => {
+      const side = (value: string) => [
+        claim(`  volumeMode: Block\n...\n  volumeName: canary-${value}\n`),
+        settings("a"),
+      ];
+      expect(
+        printsCanary(
+          compareStreams(side("a"), side("b"), { rules: { "*": { "spec.volumeName": "secret" } } }),
+        ),
+      ).toBe(false);
+    });
+  });
+
   test("in the first column stand for the whole value of the key above, which is not null", () => {
     const { findings } = comparePasted("zones:\n- a\nsize: 1\n", "zones: # all\n...\nsize: 1\n", {});
     expect(findings).toMatchObject([{ path: "zones", class: "unknown" }]);
@@ -163,6 +262,8 @@ describe("dots", () => {
 
   test.each([
     "kind: Secret\n...\ndata:\n  url: VALUE\n",
+    "apiVersion: v1\nkind: Service\nmetadata:\n  name: a\n...\ndata:\n  url: VALUE\n",
+    "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n...\nstringData:\n  url: VALUE\n---\nb: c\n",
     "kind: Secret\ndata:\n  a: b\n...\n  url: VALUE\n",
     "kind: ConfigMap\n---\nkind: Secret\nstringData:\n...\n  url: VALUE\n",
   ])("in the first column of %j reveal no secret", (shape) => {

@@ -170,7 +170,7 @@ fn pair_of(
         header: only.map(|file| file.header.clone()),
         unread_hunks,
         changed_comments: files.iter().map(|file| file.changed_comments).sum(),
-        secrets: secrets::paths(&documents, &scopes),
+        secrets: secrets::paths(documents.each_ref(), &scopes),
         unread_secrets: files.iter().flat_map(|file| file.unread_secrets.clone()).collect(),
         unread_parts: files.iter().flat_map(|file| unread_parts(file, source, limits)).collect(),
         file_kind: if keys.is_empty() { kind_of_sole_file(files) } else { NameKind::Plain },
