@@ -6,7 +6,7 @@ use whyreplace::schema::UnlistedKind;
 /// An accessor's output, for one resource if it takes one.
 pub type Accessor = fn(&Comparison, u32) -> String;
 
-pub const ACCESSORS: [(&str, Accessor); 45] = [
+pub const ACCESSORS: [(&str, Accessor); 46] = [
     ("object_names", |comparison, _| format!("{:?}", comparison.object_names())),
     ("object", |comparison, _| format!("{:?}", comparison.object(0).map(|object| object.findings(0)))),
     ("is_unchanged", |comparison, id| comparison.is_unchanged(id).to_string()),
@@ -16,6 +16,7 @@ pub const ACCESSORS: [(&str, Accessor); 45] = [
     ("coverage", |comparison, id| format!("{:?}", comparison.coverage(id))),
     ("conclusion", |comparison, id| format!("{:?}", comparison.conclusion(id))),
     ("fact_rules", |comparison, _| format!("{:?}", comparison.fact_rules())),
+    ("classify_sample", |comparison, _| format!("{:?}", comparison.classify_sample())),
     ("sole_document", |comparison, _| format!("{:?}", comparison.sole_document())),
     ("top_level_keys", |comparison, _| format!("{:?}", comparison.top_level_keys())),
     ("unchanged_values", |comparison, id| format!("{:?}", comparison.unchanged_values(id))),

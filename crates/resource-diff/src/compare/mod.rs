@@ -26,6 +26,7 @@ mod path_rules;
 mod pattern_walk;
 mod recompare;
 mod scope;
+mod single_rules;
 mod single_values;
 
 pub use canonical::{canonical_text, element_state, key_names, key_of};
@@ -35,4 +36,4 @@ pub use option_paths::{OptionPaths, SecretTests};
 pub use pairing::Pairing;
 pub use pattern_walk::{reach, reach_into_strings};
 pub(crate) use scope::{is_excused_member, is_ignored_key, is_unset};
-pub(crate) use single_values::single_state;
+pub(crate) use single_rules::single_state;

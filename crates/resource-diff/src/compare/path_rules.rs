@@ -1,6 +1,6 @@
 //! Caches the resolved rules for each path in a [`PathTree`].
 
-use super::single_values::single_state;
+use super::single_rules::single_state;
 use crate::rules::{EqualityWord, RuleState, Rules, has_equality};
 use json_diff::diff::{DocumentPairs, PathId, PathPart, PathTree, SideNode};
 use json_diff::json::{Document, NodeId};

@@ -11,18 +11,15 @@
 //! Neither document has an index, so the path gets none. Only the rules take that step.
 
 use super::differences::Differences;
+use super::single_rules::{SingleValue, shared_state, single_state};
 use crate::kinds::{Classification, SettledBy};
 use crate::normalize::{self, NormalValue};
-use crate::rules::{EqualityWord, RuleState, Rules, Term, has_equality};
+use crate::rules::{EqualityWord, RuleState, Term, has_equality};
 use json_diff::diff::{DiffSite, DocumentPair, NodePair, PathPart, Side};
-use json_diff::json::{Document, NodeId, NodeKind};
-use json_diff::kinds::{ChangeKind, ValueType};
-use json_diff::path_set::{ReachedStep, has_member};
-use json_diff::pulumi_value::type_of;
+use json_diff::json::NodeKind;
+use json_diff::kinds::ChangeKind;
 use std::rc::Rc;
 use std::slice;
-
-type SingleValue = (Rc<Document>, NodeId);
 
 impl Differences {
     /// Compares a single value with another one, or with an empty list, under the rules for elements. Returns
@@ -142,26 +139,6 @@ impl Differences {
             _ => None,
         }
     }
-}
-
-/// The rules for an element that has one of these values; `None` if no rule is for elements.
-pub fn single_state(rules: &Rules, list: &RuleState, values: &[SingleValue]) -> Option<RuleState> {
-    let has = |key: &str, wanted: &_| {
-        values.iter().any(|(document, node)| has_member(document, *node, key, wanted))
-    };
-    rules.as_element(list, &ReachedStep::Element(Some(0), &has), has_keys(values))
-}
-
-/// The same, with only the selectors that match all of these values.
-fn shared_state(rules: &Rules, list: &RuleState, values: &[SingleValue]) -> Option<RuleState> {
-    let has = |key: &str, wanted: &_| {
-        values.iter().all(|(document, node)| has_member(document, *node, key, wanted))
-    };
-    rules.as_element(list, &ReachedStep::Element(Some(0), &has), has_keys(values))
-}
-
-fn has_keys(values: &[SingleValue]) -> bool {
-    values.iter().any(|(document, node)| type_of(document, *node) == ValueType::Map)
 }
 
 fn is_map(value: &NormalValue) -> bool {

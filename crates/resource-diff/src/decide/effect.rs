@@ -2,6 +2,7 @@
 //!
 //! A value that changes as a whole also has the cost of its members, which `members` finds.
 
+use super::change_effect::ChangeEffect;
 use super::members::MemberCosts;
 use super::normalized_cost::{Amount, goes_allowed_way};
 use crate::compare::Differences;
@@ -25,38 +26,6 @@ pub struct SiteContext<'a> {
     pub documents: DocumentRefs<'a>,
     pub old: Option<NodeId>,
     pub new: Option<NodeId>,
-}
-
-/// A difference's cost.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ChangeEffect {
-    /// Lower bound, if unknown and masked values inside it turn out to be the same.
-    pub least: Action,
-    /// Upper bound, if they turn out to have changed.
-    pub most: Action,
-    /// The update changes the resource's ID.
-    pub changes_id: bool,
-}
-
-impl Default for ChangeEffect {
-    fn default() -> Self {
-        ChangeEffect::NONE
-    }
-}
-
-impl ChangeEffect {
-    pub const NONE: ChangeEffect =
-        ChangeEffect { least: Action::NoOp, most: Action::NoOp, changes_id: false };
-
-    /// Combines two effects.
-    #[must_use]
-    pub fn and(self, other: ChangeEffect) -> ChangeEffect {
-        ChangeEffect {
-            least: self.least.max(other.least),
-            most: self.most.max(other.most),
-            changes_id: self.changes_id || other.changes_id,
-        }
-    }
 }
 
 impl<'a> SiteContext<'a> {

@@ -13,7 +13,7 @@
 //! Pulumi deletes a resource to replace it, it makes each dependent's whole input unknown, and deletes those
 //! that answer with a replacement.
 
-use super::effect::ChangeEffect;
+use super::change_effect::ChangeEffect;
 use super::normalized_cost::{Amount, equals_missing, goes_allowed_way};
 use crate::compare::{Differences, is_excused_member, is_ignored_key, is_unset, single_state};
 use crate::engine_keys::is_record;

@@ -1,10 +1,12 @@
 //! Derives actions from differences and rules.
 
+mod change_effect;
 mod effect;
 mod members;
 mod normalized_cost;
 mod sites;
 
+pub use change_effect::ChangeEffect;
 pub(crate) use effect::sorted_names;
-pub use effect::{ChangeEffect, OutcomeBuilder, SiteContext, SiteDecision, insert_sorted};
+pub use effect::{OutcomeBuilder, SiteContext, SiteDecision, insert_sorted};
 pub use sites::{DecidedSites, lifecycle};

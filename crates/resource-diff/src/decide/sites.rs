@@ -1,6 +1,7 @@
 //! Decides the action for each difference, and combines them.
 
-use super::effect::{ChangeEffect, OutcomeBuilder, SiteContext, SiteDecision, sorted_names};
+use super::change_effect::ChangeEffect;
+use super::effect::{OutcomeBuilder, SiteContext, SiteDecision, sorted_names};
 use crate::compare::{Difference, Differences};
 use crate::kinds::{Action, Classification, OldIs};
 use crate::rules::{Flag, Word};

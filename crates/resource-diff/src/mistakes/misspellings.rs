@@ -24,7 +24,7 @@ pub struct Misspelling<'r> {
 }
 
 /// For each path, whether one of its values is known and not empty.
-type ChangedPaths = BTreeMap<Path, bool>;
+type PathsInChange = BTreeMap<Path, bool>;
 
 /// Keeps the rules that can force replacement.
 pub fn forcing_rules(rules: &[Rc<Rule>]) -> Vec<Rc<Rule>> {
@@ -108,7 +108,7 @@ pub fn misspelled_rules<'r>(
 
 /// Whether a correction drops the final `[*]` of a pattern, although `path` may be a list without known
 /// elements. A correct `zones[*]` also matches nothing while that list is empty, null or unknown.
-fn is_for_absent_elements(pattern: &Path, meant: &Path, path: &Path, paths: &ChangedPaths) -> bool {
+fn is_for_absent_elements(pattern: &Path, meant: &Path, path: &Path, paths: &PathsInChange) -> bool {
     let drops_wildcard = pattern.0.last() == Some(&Step::AnyElement) && meant.0.last() != pattern.0.last();
     drops_wildcard && meant.0.len() == path.0.len() && !paths[path]
 }
@@ -128,9 +128,9 @@ fn cost_warning(Misspelling { rule, meant }: &Misspelling) -> Problem {
 }
 
 /// The path of a difference, and those inside its values: a block that is added or removed is one difference.
-fn changed_paths(context: &SiteContext, max_depth: usize) -> ChangedPaths {
+fn changed_paths(context: &SiteContext, max_depth: usize) -> PathsInChange {
     let own = context.path();
-    let mut paths = ChangedPaths::new();
+    let mut paths = PathsInChange::new();
     for (document, node) in [(context.documents.old, context.old), (context.documents.new, context.new)] {
         if let Some(node) = node {
             add_paths(document, node, own.clone(), max_depth, &mut paths);
@@ -140,7 +140,7 @@ fn changed_paths(context: &SiteContext, max_depth: usize) -> ChangedPaths {
 }
 
 /// Adds the path of a value, and those inside it. All elements of a list get the index 0.
-fn add_paths(document: &Document, node: NodeId, path: Path, max_depth: usize, paths: &mut ChangedPaths) {
+fn add_paths(document: &Document, node: NodeId, path: Path, max_depth: usize, paths: &mut PathsInChange) {
     if path.0.len() < max_depth {
         add_inner_paths(document, node, &path, max_depth, paths);
     }
@@ -154,7 +154,7 @@ fn add_inner_paths(
     node: NodeId,
     path: &Path,
     max_depth: usize,
-    paths: &mut ChangedPaths,
+    paths: &mut PathsInChange,
 ) {
     let mut add = |step: Step, value: NodeId| {
         add_paths(document, value, Path([&path.0[..], &[step]].concat()), max_depth, paths);

@@ -1,0 +1,35 @@
+//! The cost of one difference, as a range of actions.
+
+use crate::kinds::Action;
+
+/// A difference's cost.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ChangeEffect {
+    /// Lower bound, if unknown and masked values inside it turn out to be the same.
+    pub least: Action,
+    /// Upper bound, if they turn out to have changed.
+    pub most: Action,
+    /// The update changes the resource's ID.
+    pub changes_id: bool,
+}
+
+impl Default for ChangeEffect {
+    fn default() -> Self {
+        ChangeEffect::NONE
+    }
+}
+
+impl ChangeEffect {
+    pub const NONE: ChangeEffect =
+        ChangeEffect { least: Action::NoOp, most: Action::NoOp, changes_id: false };
+
+    /// Combines two effects.
+    #[must_use]
+    pub fn and(self, other: ChangeEffect) -> ChangeEffect {
+        ChangeEffect {
+            least: self.least.max(other.least),
+            most: self.most.max(other.most),
+            changes_id: self.changes_id || other.changes_id,
+        }
+    }
+}
