@@ -136,6 +136,18 @@ fn keys_are_matched_under_rules_that_need_both_sides() {
         {"a": [{"k": "p/y"}, {"k": "p/z"}]}, {"a": [{"k": "z"}, {"k": "y"}]} => NoOp;
         {"a": [{"k": "x"}, {"k": "p/z"}]},   {"a": [{"k": "z"}, {"k": "y"}]} => Update;
 
+        rules {"a": "keyed(k, via)", "a[*].via": "default(1)", "a[*].v": "immutable"}
+        {"a": [{"k": 1, "via": 1, "v": 1}, {"k": 2, "via": 1, "v": 2}]},
+        {"a": [{"k": 2, "via": null, "v": 2}, {"k": 1, "via": null, "v": 1}]} => NoOp;
+
+        // Null is a value, so it does not omit the field.
+        rules {"a": "keyed(k, via)", "a[*].via": "computed", "a[*].k": "immutable"}
+        {"a": [{"k": 1, "via": 1}, {"k": 2, "via": 1}]},
+        {"a": [{"k": 2, "via": null}, {"k": 1, "via": null}]} => Replace;
+
+        rules {"a": ["keyed(k)", "immutable"], "a[*].k": "json"}
+        {"a": [{"k": "[1]"}, {"k": "[2]"}]}, {"a": [{"k": "[ 2 ]"}, {"k": "[ 1 ]"}]} => NoOp;
+
         rules {"a": "set", "a[*]": "keyed(k)", "a[*][*].k": "json"}
         {"a": [[{"k": "[1]"}, {"k": "[2]"}], []]}, {"a": [[], [{"k": "[ 2 ]"}, {"k": "[ 1 ]"}]]} => NoOp;
     }

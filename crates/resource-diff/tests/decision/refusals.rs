@@ -79,6 +79,10 @@ fn a_replacement_that_may_be_drift_is_refused() {
         {"b": 1}, {"b": 2}           => Update;
         {},       {"c": {"zone": 1}} => Replace;
 
+        rules {"a.zone": ["ignore-remote", "immutable"], "b.zone": ["optional", "immutable"]} for State
+        {}, {"a": {"zone": 1}} => Refused("drift-or-edit");
+        {}, {"b": {"zone": 1}} => Replace;
+
         rules {"a": "changes-id(local)", "a.zone": "immutable"} for State
         {}, {"a": {"zone": 1}} => Replace;
     }

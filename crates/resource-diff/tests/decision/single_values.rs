@@ -35,6 +35,9 @@ fn the_rules_for_elements_apply_to_two_single_values() {
         rules {"a": "set", "a[*]": "one-or-many", "a[*][*]": "case-insensitive"}
         {"a": ["x", "y"]}, {"a": ["Y", ["X"]]} => NoOp;
 
+        rules {"a": "set", "a[*]": ["base64", "one-or-many"], "a[*][*]": "case-insensitive"}
+        {"a": ["YWJj", "eHl6"]}, {"a": ["WFla", "QUJD"]} => NoOp;
+
         rules {"*": "one-or-many", "*.*": "one-or-many", "*.*.*": "one-or-many"}
         {"a": {"b": 1}}, {"a": {"b": 2}} => Update;
         {},              {"a": {"b": 2}} => Update;
