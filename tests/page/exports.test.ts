@@ -145,7 +145,7 @@ describe("rules", () => {
   test("for a plan follow the active rules", async () => {
     await openPlan();
     await shown.openOptions();
-    await shown.fill("rules", '{"store_topic": {"partitions": "immutable"}}');
+    await shown.after(() => shown.fill("rules", '{"store_topic": {"partitions": "immutable"}}'));
     await openTab("Rules");
     await suggestions().check();
     await expect.poll(preview).toMatch(/immutable.*integer/s);
