@@ -106,3 +106,22 @@ test("rule mistakes reach the author", () => {
   expect(warn.mock.calls).toEqual([[expect.stringContaining("`name`")]]);
   warn.mockRestore();
 });
+
+test.each([
+  ["json", "replace"],
+  ["pulumi", "update"],
+] as const)("in the %s dialect, a block with a null immutable member costs %s", (dialect, action) => {
+  const options = { dialect, rules: { "*": { "a.k": "immutable" } } } as const;
+  const block = { a: { k: null, tag: 1 } };
+
+  expect(compare({}, block, options).verdict.action).toBe(action);
+  expect(compare(block, {}, options).verdict.action).toBe(action);
+});
+
+test("a prefix of the old version is no decrease, even as written", () => {
+  const rules = { "*": { a: ["version-prefix", "increase-only"] } } as const;
+  const report = compare({ a: "8.0.36" }, { a: "8.0" }, { rules });
+
+  expect(report.verdict.action).toBe("no-op");
+  expect(report.conclusion.expected.action).toBe("update");
+});

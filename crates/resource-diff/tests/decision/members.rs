@@ -19,6 +19,12 @@ fn a_member_of_an_added_or_removed_block_costs_what_it_would_cost_alone() {
         {"tags": {"sys": 1}},   {} => Update;
         {"tags": {"own": 1}},   {} => Replace;
 
+        // In JSON, a null member is a value, and so is a key with two underscores.
+        rules {"a.*": "immutable"}
+        {},                   {"a": {"k": null}} => Replace;
+        {"a": {"k": null}},   {}                 => Replace;
+        {"a": {"__meta": 1}}, {}                 => Replace;
+
         rules {"disk.size": "increase-only"}
         {"disk": null},        {"disk": {"size": 1}} => Update;
         {"disk": {"size": 1}}, {"disk": null}        => Replace;
