@@ -4,7 +4,7 @@ import type { PathStep } from "../generated/types.js";
 import type { RuleNode } from "./plan.js";
 import { isOneOf, type Term } from "./terms.js";
 
-type Entry = [path: string, keywords: string[]];
+type PathKeywords = [path: string, keywords: string[]];
 
 /** Returns the rules that generated code applies to a state without `_inputKeys`. */
 export const implementedRules = (root: RuleNode): string => ruleSetText(rulesBelow(root, "", false));
@@ -13,17 +13,17 @@ export const implementedRules = (root: RuleNode): string => ruleSetText(rulesBel
 export const rulesAfterOutputs = (root: RuleNode): string => ruleSetText(rulesBelow(root, "", true));
 
 /** Unlike an object, the text can have two rules for one path. */
-function ruleSetText(entries: readonly Entry[]): string {
+function ruleSetText(entries: readonly PathKeywords[]): string {
   const members = entries.map((entry) => entry.map((part) => JSON.stringify(part)).join(":"));
   return `{"*":{${members.join()}}}`;
 }
 
-function rulesBelow(node: RuleNode, path: string, keepsInputs: boolean): Entry[] {
+function rulesBelow(node: RuleNode, path: string, keepsInputs: boolean): PathKeywords[] {
   if (keepsInputs && [node, node.each].some((each) => each?.scope?.some(isOneOf("write-only")))) {
     return [[path || "*", ["ignore"]]];
   }
 
-  const own = rulesOf(node).map((keywords): Entry => [path || "*", keywords]);
+  const own = rulesOf(node).map((keywords): PathKeywords => [path || "*", keywords]);
   const isOpaque = node.equality.some(isOneOf("one-or-many", "keys-case-insensitive", "json"));
   const below = childrenOf(node).flatMap(([segment, child]) =>
     rulesBelow(child, path + segment, keepsInputs && !isOpaque),

@@ -1,6 +1,6 @@
 //! The objects of an input that has several: a line diff, or two streams of manifests.
 
-use super::excerpt::{Excerpt, edited_source};
+use super::excerpt::{Excerpt, edited_source, paths_in_partial};
 use crate::providers::kubernetes::PairedStreams;
 use json_diff::json::{Document, Limits, NodeKind};
 use json_diff::pulumi_value;
@@ -37,9 +37,19 @@ pub fn stream_objects(
 
     let mut objects = streams.and_then(|streams| objects_of(streams, documents, limits));
     for object in objects.iter_mut().flatten() {
-        object.excerpt = excerpt.map(|whole| Rc::new(whole.of_object(&object.documents)));
+        object.excerpt = excerpt.map(|whole| Rc::new(object_excerpt(whole, &object.documents)));
     }
     Some(objects)
+}
+
+/// The excerpt for one object of two streams.
+fn object_excerpt(whole: &Excerpt, [old, new]: &[Rc<Document>; 2]) -> Excerpt {
+    Excerpt {
+        notes: whole.notes.clone(),
+        secrets: paths_in_partial([old, new]),
+        after_gaps: Rc::clone(&whole.after_gaps),
+        ..Excerpt::default()
+    }
 }
 
 /// The strays come last, as one more object.

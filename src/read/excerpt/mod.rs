@@ -17,6 +17,7 @@ pub use header::{DiffSource, KubernetesName, LineDiffHeader};
 pub use line_diff::{only_reorders, outranks_plan_fragment, outside_hunks};
 pub use loose::read_pasted;
 pub use pair::{Excerpt, ExcerptPair, InputObject, edited_source};
+pub use secrets::paths_in_partial;
 
 use super::tools::common::copied;
 use super::tools::common::decode::decode;

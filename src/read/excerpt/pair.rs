@@ -1,7 +1,6 @@
 //! The result of every excerpt reader.
 
 use super::header::{DiffSource, KubernetesName, LineDiffHeader};
-use super::secrets::paths_in_partial;
 use crate::read::tools::common::edit::edited;
 use crate::schema::Input;
 use crate::secrets::{NameKind, SecretEvidence, SecretList};
@@ -44,16 +43,6 @@ pub struct Excerpt {
 }
 
 impl Excerpt {
-    /// The excerpt for one object of two streams.
-    pub fn of_object(&self, [old, new]: &[Rc<Document>; 2]) -> Excerpt {
-        Excerpt {
-            notes: self.notes.clone(),
-            secrets: paths_in_partial([old, new]),
-            after_gaps: Rc::clone(&self.after_gaps),
-            ..Excerpt::default()
-        }
-    }
-
     pub fn is_line_diff(&self) -> bool {
         self.header.is_some() || !self.object_sources.is_empty()
     }

@@ -1,7 +1,7 @@
 //! Finds the member by which a scalar may refer to an object, as `"c0ffee"` does to `{"sha": "c0ffee", "url": "…"}`.
 
 use super::arguments::names_as_written;
-use crate::providers::quirks::fold_name;
+use crate::providers::quirks::{fold_name, is_identifier_name};
 use json_diff::json::NodeKind;
 use resource_diff::decide::SiteContext;
 use resource_diff::rules::{EqualityWord, Term, Word};
@@ -36,7 +36,7 @@ pub fn reference_words(context: &SiteContext) -> Option<ReferenceWords> {
 
 /// The member of an object that equals a scalar, if its key shows that it identifies the object.
 pub fn identifying_member<'d>(object: Cursor<'d>, scalar: Cursor) -> Option<(String, Cursor<'d>)> {
-    referenced_member(object, scalar).filter(|(key, _)| is_id(key, object) || is_other_identifier(key))
+    referenced_member(object, scalar).filter(|(key, _)| is_id(key, object) || is_identifier_name(key))
 }
 
 /// The member of an object that equals a scalar and may identify the object. An ID comes first, and then
@@ -55,11 +55,7 @@ fn referenced_member<'d>(object: Cursor<'d>, scalar: Cursor) -> Option<(String, 
     // equal a count or size.
     let is_same_string = |value: &Cursor| [value.kind(), scalar.kind()] == [NodeKind::String; 2];
     let others = equal.iter().filter(|(key, value)| is_same_string(value) && !is_class(key));
-    id.or_else(|| others.min_by_key(|(key, _)| !is_other_identifier(key))).cloned()
-}
-
-fn is_other_identifier(key: &str) -> bool {
-    ["arn", "name", "selflink", "urn"].contains(&fold_name(key).as_str())
+    id.or_else(|| others.min_by_key(|(key, _)| !is_identifier_name(key))).cloned()
 }
 
 /// Many objects share such a member, so a rule for it would hide a change of the others.
