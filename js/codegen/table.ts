@@ -76,7 +76,7 @@ function addStateFeatures(features: Set<Feature>): void {
   if (hasAny("computedScope", "writeOnly")) features.add("excuses");
   if (hasAny("writeOnly", "oneOrMany", "ignoreKeyCase")) features.add("namesByRule");
   if (hasAny("pulumi")) features.add("nullUnset");
-  if (hasAny("order", "nullUnset", "blanks")) features.add("arrangesNews");
+  if (hasAny("order", "nullUnset", "emptyValues")) features.add("arrangesNews");
 }
 
 /** Renders the nodes of a tree, and records the features that they need. */
@@ -183,13 +183,13 @@ class TreeWriter {
   #putScope(node: RuleNode, above: Above, put: Put) {
     const { scope } = node;
     if (scope === null) return;
-    const blanks = blanksOf(node);
+    const emptyValues = emptyValuesOf(node);
     const optional = scope.find(isOneOf("optional"));
     const tests = scope.flatMap((term) => callOf(this.#language, term) ?? []);
     const patterns = scope.filter(isExtraKeys).flatMap(keyPatterns);
 
     put("scope", (tests.length > 0 || above.scope.length > 0) && listCode(this.#language, tests));
-    put("blanks", blanks.length > 0 && !above.isElement && this.#value(blanks));
+    put("emptyValues", emptyValues.length > 0 && !above.isElement && this.#value(emptyValues));
     put("extraKeys", (patterns.length > 0 || above.scope.some(isExtraKeys)) && this.#value(patterns));
     if (patterns.length > 0) this.features.add("scope");
 
@@ -244,9 +244,9 @@ const isAbsence = (term: Term) => isDefault(term) || term.name === "null-is-miss
 
 /**
  * The values of a key that its scope takes for an omitted one. That needs both keywords in one rule. Otherwise,
- * a blank may be the only way to clear a value.
+ * an empty value may be the only way to clear a value.
  */
-function blanksOf({ scope, equality, isOneRule }: RuleNode): unknown[] {
+function emptyValuesOf({ scope, equality, isOneRule }: RuleNode): unknown[] {
   if (!isOneRule || !scope?.some(isOneOf("computed", "backend-default", "write-only"))) return [];
   if (equality.some(isOneOf("empty-is-missing", "default-of-empty"))) return [null, ""];
   return equality.some(isOneOf("null-is-missing")) ? [null] : [];

@@ -13,7 +13,7 @@ const RULE_FIELDS = [
   "pulumi",
   "ignoreChanges",
   "scope",
-  "blanks",
+  "emptyValues",
   "strictDefault",
   "extraKeys",
   "optional",

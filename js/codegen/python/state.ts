@@ -134,7 +134,7 @@ def arranged(value: Any, given: Any, live: Any{{tree:, rule: dict[str, Any]}}{{f
 
     unset = {key for key in value if value[key] is None and is_null_unset(child(rule, key))}  @nullUnset
     value = {key: value[key] for key in value if key not in unset}  @nullUnset
-    value = {key: value[key] for key in value if not is_blank(value[key], own_rule(rule, key))}  @blanks
+    value = {key: value[key] for key in value if not is_empty(value[key], own_rule(rule, key))}  @emptyValues
     return {key: arranged(value[key], member(given, key), member(live, key)) for key in value}  @!tree @!flatSet
     return {  @flatSet
         key: arranged(value[key], member(given, key), member(live, key), key in UNORDERED)  @flatSet

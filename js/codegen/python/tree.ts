@@ -108,16 +108,16 @@ def compare(old: Any, new: Any, rule: dict[str, Any]) -> int:
   `
 def is_excused(old: Any, new: Any, rule: dict[str, Any]) -> bool:
     """Check whether a scope keyword excuses a difference."""
-    if MISSING not in (old, new):  @blanks
-        old, new = (MISSING if is_blank(side, rule) else side for side in (old, new))  @blanks
+    if MISSING not in (old, new):  @emptyValues
+        old, new = (MISSING if is_empty(side, rule) else side for side in (old, new))  @emptyValues
     return any(applies(old, new) for applies in rule.get("scope", []))  @!excuses
     # If the state names its inputs, a key that one side lacks is an edit.  @excuses
     unused = [] if rule.get("names") is None else [$EXCUSES]  @excuses
     return any(applies(old, new) for applies in rule.get("scope", []) if applies not in unused)  @excuses`,
   `
-def is_blank(value: Any, rule: dict[str, Any]) -> bool:
+def is_empty(value: Any, rule: dict[str, Any]) -> bool:
     """Check whether a value counts as an omitted key."""
-    return value in rule.get("blanks", [])`,
+    return value in rule.get("empty_values", [])`,
   `
 def pair_keys(old: dict[str, Any], new: dict[str, Any], rule: dict[str, Any]) -> dict[str, Any]:
     """Return the old value, the new value and the rule for each key that is compared."""
@@ -144,7 +144,7 @@ def compare_item(old: Any, new: Any, rule: dict[str, Any]) -> int:
 def action_for(old: Any, new: Any, rule: dict[str, Any]) -> int:
     """Return the action for a value that changed."""
     # Removing an input that the service can set replaces only inside an immutable value.  @computedScope
-    new = MISSING if is_blank(new, rule) else new  @computedScope @blanks
+    new = MISSING if is_empty(new, rule) else new  @computedScope @emptyValues
     is_omitted = new is MISSING{{optional: or (new is None and "optional" in rule)}}  @computedScope
     is_in_immutable = rule.get("inherits_cost") and rule.get("cost") == "immutable"  @computedScope
     if is_omitted and not is_in_immutable and rule.get("names") is not None and has_computed(rule):  @computedScope

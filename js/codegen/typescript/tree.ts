@@ -51,8 +51,8 @@ type Rule = {
   pulumi?: boolean;  @pulumi
   ignoreChanges?: boolean;  @ignoreChanges
   scope?: Relation[];  @scope
-  /** The values that count as an omitted key. */  @blanks
-  blanks?: unknown[];  @blanks
+  /** The values that count as an omitted key. */  @emptyValues
+  emptyValues?: unknown[];  @emptyValues
   strictDefault?: boolean;  @strictDefault
   extraKeys?: string[];  @extraKeys
   optional?: unknown[];  @optional
@@ -142,9 +142,9 @@ function compare(old: unknown, now: unknown, rule: Rule): number {
   `
 /** Check whether a scope keyword excuses a difference. */
 function isExcused(old: unknown, now: unknown, rule: Rule): boolean {
-  if (old !== undefined && now !== undefined) {  @blanks
-    [old, now] = [old, now].map((side) => (rule.blanks?.includes(side) ? undefined : side));  @blanks
-  }  @blanks
+  if (old !== undefined && now !== undefined) {  @emptyValues
+    [old, now] = [old, now].map((side) => (rule.emptyValues?.includes(side) ? undefined : side));  @emptyValues
+  }  @emptyValues
   return (rule.scope ?? []).some((applies) => applies(old, now));  @!excuses
   // If the state names its inputs, a key that one side lacks is an edit.  @excuses
   const unused: Relation[] = rule.names === undefined ? [] : [$EXCUSES];  @excuses
@@ -187,7 +187,7 @@ function compareItems(old: unknown[], now: unknown[], rule: Rule): number {
 /** Return the action for a value that changed. */
 function actionFor({{!values:_}}old: unknown, {{!values,!computedScope:_}}now: unknown, rule: Rule): number {
   // Removing an input that the service can set replaces only inside an immutable value.  @computedScope
-  if (rule.blanks?.includes(now)) now = undefined;  @computedScope @blanks
+  if (rule.emptyValues?.includes(now)) now = undefined;  @computedScope @emptyValues
   const isOmitted = now === undefined{{optional: || (now === null && rule.optional !== undefined)}};  @computedScope
   const isInImmutable = rule.inheritsCost && rule.cost === "immutable";  @computedScope
   const isComputedInput = rule.names !== undefined && rule.scope?.includes(computed);  @computedScope

@@ -6,7 +6,7 @@
 //! {"disk": {"kind": "ssd"}}  is removed   replace
 //! {"disk": {"id": "d-1"}}    is removed   nothing: omitting a computed key is no change
 //! {"disk": {"size": 10}}     is added     nothing: setting a number increases it
-//! {"disk": {"size": 10}}     is unknown   replace: every value that the block holds may change
+//! {"disk": {"size": 10}}     is unknown   replace: every value in the block may change
 //! ```
 //!
 //! Only the values in the documents count, so an unknown block is not assumed to gain an immutable key. Before
@@ -31,7 +31,7 @@ use std::rc::Rc;
 pub struct MemberCosts<'a> {
     rules: &'a Rules,
     is_counted: &'a dyn Fn(&ResolvedRules) -> bool,
-    /// What happens to each member. It is an update if both sides hold something, such as two secrets.
+    /// What happens to each member. It is an update if neither side is empty, as with two secrets.
     kind: ChangeKind,
     /// Whether such an update has a value that may set any member, such as an unknown. A member then counts as
     /// changed even if the other side has it at its default.
@@ -68,7 +68,7 @@ impl MemberCosts<'_> {
         })
     }
 
-    /// The cost of what a value holds, also in a secret or a parsed string.
+    /// The cost of the members of a value, also in a secret or a parsed string.
     fn inside(self, document: &Rc<Document>, node: NodeId, state: &RuleState) -> ChangeEffect {
         if !self.rules.patterns().lead_inside(state.level()) {
             return ChangeEffect::NONE;

@@ -122,7 +122,7 @@ impl ResolvedRules {
     }
 
     /// The normalizers, if one rule of the user has both them and the scope. In two rules, or in a fallback
-    /// rule, they were written for different reasons, and a blank may be the only way to clear a value.
+    /// rule, they were written for different reasons, and an empty value may be the only way to clear a key.
     pub(crate) fn equalities_beside_scope(&self) -> Option<&[Term]> {
         let (rule, _) = self.scope.as_ref()?;
         let is_one_rule = Rc::ptr_eq(rule, self.equality.as_ref()?) && rule.source.is_none();

@@ -83,7 +83,7 @@ fn the_members_of_a_parsed_string_count() {
         {}, {"a": {"config": "{\"mode\": 1}"}} => Replace;
         {}, {"a": {"config": "{ }"}}           => Update;
 
-        // Of two secret strings, only the parts that differ have a cost.
+        // Between two secret strings, an unchanged immutable key does not force replacement.
         rules {"a": "json", "a.user": "immutable"}
         {"a": {SECRET: "{\"user\": 1, \"pin\": 1}"}}, {"a": {SECRET: "{\"user\": 1, \"pin\": 2}"}} => Update;
     }
