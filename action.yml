@@ -23,7 +23,7 @@ inputs:
   rules:
     description: Rule files, one per line.
   title:
-    description: The title of the comment. Each title gets its own comment.
+    description: The title of the comment. Each title gets its own comment. Without a title, each step does.
   comment:
     description: Whether to comment on the pull request.
     default: "true"
@@ -114,4 +114,5 @@ runs:
         INPUT_HTML: ${{ inputs.html }}
         INPUT_PULL_REQUEST: ${{ inputs.pull-request }}
         INPUT_TOKEN: ${{ inputs.token }}
+        MATRIX_VALUES: ${{ toJSON(matrix) }}
       run: node "$GITHUB_ACTION_PATH/integrations/github.mjs"

@@ -1,6 +1,8 @@
 // @ts-check
 // The parts of the GitHub and GitLab comment APIs that work the same way.
 
+import { setTimeout as sleep } from "node:timers/promises";
+import { commentMarker } from "whyreplace";
 import { fetchWithProxy } from "./proxy.mjs";
 import { RequestError, responseError, withRetries } from "./retry.mjs";
 
@@ -11,10 +13,15 @@ import { RequestError, responseError, withRetries } from "./retry.mjs";
  * @property {string} path Lists and creates comments.
  * @property {(id: number) => [method: string, path: string]} edit
  * @property {(comment: Comment) => boolean} isOwn
+ * @property {string} stepMarker Marks this step's comment if it has no title.
  */
 
 const PAGE_SIZE = 100;
 const TIMEOUT_MS = 30_000;
+/** The marker of an untitled report. A comment that still has it belongs to no step. */
+const UNTITLED = commentMarker();
+/** The time for a parallel job to finish adopting the same comment. */
+const ADOPTION_WAIT_MS = 2000;
 
 export class CommentApi {
   /**
@@ -45,42 +52,60 @@ export class CommentApi {
   }
 
   /**
-   * Replaces the earlier version of `body`, or creates a comment if there is none.
+   * Replaces the earlier version of `body`, or creates a comment if there is none. An untitled report is posted
+   * under the step's marker, and adopts an untitled comment that belongs to no step.
    * @param {Thread} thread
    * @param {string} body
    * @param {{ updateOnly?: boolean }} [options] With `updateOnly`, no comment is created.
    * @returns {Promise<void>}
    */
   async publish(thread, body, { updateOnly = false } = {}) {
+    const isUntitled = body.startsWith(UNTITLED);
+    const text = isUntitled ? body.replace(UNTITLED, thread.stepMarker) : body;
+    const marker = text.slice(0, text.indexOf("\n"));
+
     // Each attempt searches again, because a failed POST may have created the comment.
-    await withRetries(async () => {
-      const previous = await this.#findPrevious(thread, body);
-      if (!previous && updateOnly) return;
+    const write = async () => {
+      const previous = await this.#findPrevious(thread, marker, isUntitled);
+      if (!previous && updateOnly) return undefined;
       const [method, path] = previous ? thread.edit(previous.id) : ["POST", thread.path];
-      await this.#request(method, path, body);
-    });
+      await this.#request(method, path, text);
+      return previous;
+    };
+    const replaced = await withRetries(write);
+
+    // Parallel jobs can adopt the same comment, and the last one keeps it. Write again, so that the others get
+    // comments of their own.
+    if (replaced?.body?.startsWith(UNTITLED)) {
+      await sleep(ADOPTION_WAIT_MS);
+      await withRetries(write);
+    }
   }
 
   /**
-   * Finds an earlier version of `body` by the marker in its first line.
+   * Finds the comment that starts with `marker`, or else the first one that can be adopted.
    * @param {Thread} thread
-   * @param {string} body
+   * @param {string} marker
+   * @param {boolean} mayAdopt
    * @returns {Promise<Comment | undefined>}
    */
-  async #findPrevious({ path, isOwn }, body) {
-    const marker = body.slice(0, body.indexOf("\n"));
+  async #findPrevious({ path, isOwn }, marker, mayAdopt) {
+    /** @type {Comment | undefined} */
+    let adoptable;
     /** @type {Set<number>} */
     const seen = new Set();
     for (let page = 1; ; page++) {
       const comments = /** @type {Comment[]} */ (
         await this.get(`${path}?per_page=${PAGE_SIZE}&page=${page}`)
       );
-      const found = comments.find((comment) => comment.body?.startsWith(marker) && isOwn(comment));
+      const own = comments.filter(isOwn);
+      const found = own.find(({ body }) => body?.startsWith(marker));
       if (found) return found;
+      if (mayAdopt) adoptable ??= own.find(({ body }) => body?.startsWith(UNTITLED));
 
       // GitLab filters notes after paging, so a short page is not necessarily the last. Gitea ignores `page`,
       // so its last page is not followed by an empty one.
-      if (comments.every(({ id }) => seen.has(id))) return undefined;
+      if (comments.every(({ id }) => seen.has(id))) return adoptable;
       for (const { id } of comments) seen.add(id);
     }
   }

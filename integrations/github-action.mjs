@@ -5,6 +5,7 @@ import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname } from "node:path";
 import { CommentApi } from "./comments.mjs";
 import { footer } from "./footer.mjs";
+import { stepMarker } from "./marker.mjs";
 import { createReport, logLine } from "./report.mjs";
 import { RequestError } from "./retry.mjs";
 
@@ -186,10 +187,23 @@ async function comment(host, body, isEmpty) {
       path: `${issues}/${number}/comments`,
       edit: (id) => ["PATCH", `${issues}/comments/${id}`],
       isOwn: ({ user }) => (account ? user?.id === account.id : user?.type === "Bot"),
+      stepMarker: stepMarker(stepNames(host), variable(host, "GITHUB_WORKSPACE")),
     },
     body,
     { updateOnly: isEmpty && input(host, "skip-empty").toLowerCase() === "true" },
   );
+}
+
+/**
+ * GITHUB_ACTION is the step's `id`, or else the action's name, numbered from its second use in the job.
+ * @param {Host} host
+ * @returns {string[]} The workflow, job, matrix values and step.
+ */
+function stepNames(host) {
+  // Two workflows can have one name, so prefer the file in `OWNER/REPO/.github/workflows/FILE@REF`.
+  const file = /([^/@]+)@/.exec(variable(host, "GITHUB_WORKFLOW_REF"))?.[1];
+  const workflow = file ?? variable(host, "GITHUB_WORKFLOW");
+  return [workflow, ...["GITHUB_JOB", "MATRIX_VALUES", "GITHUB_ACTION"].map((name) => variable(host, name))];
 }
 
 /**

@@ -4,6 +4,7 @@
 import { parseArgs } from "node:util";
 import { CommentApi } from "./comments.mjs";
 import { footer } from "./footer.mjs";
+import { stepMarker } from "./marker.mjs";
 import { createReport, logLine } from "./report.mjs";
 
 /** @typedef {import("./host.mjs").Host} Host */
@@ -65,12 +66,15 @@ async function comment({ env }, body, updateOnly) {
 
   const api = new CommentApi(CI_API_V4_URL, COMMENT_TOKEN.trim(), env, "COMMENT_TOKEN");
   const notes = `/projects/${CI_MERGE_REQUEST_PROJECT_ID}/merge_requests/${CI_MERGE_REQUEST_IID}/notes`;
+  // The job's name includes its matrix values.
+  const { CI_JOB_NAME, CI_PROJECT_DIR } = env;
   const account = await api.account();
   await api.publish(
     {
       path: notes,
       edit: (id) => ["PUT", `${notes}/${id}`],
       isOwn: ({ author }) => author?.id === account.id,
+      stepMarker: stepMarker([CI_JOB_NAME], CI_PROJECT_DIR),
     },
     body,
     { updateOnly },

@@ -9,6 +9,7 @@ const BACKOFF_MS = [1000, 2000, 4000];
 const RATE_LIMIT_WAIT_MS = 60_000;
 /** The total wait for one request. */
 const MAX_WAIT_MS = 90_000;
+const MAX_REASON_LENGTH = 300;
 
 export class RequestError extends Error {
   /**
@@ -36,9 +37,27 @@ export function responseError(request, { status, headers }, text) {
   // GitHub also reports rate limits as 403.
   const isRateLimit =
     status === 429 || (status === 403 && (waitMs !== undefined || /rate limit/i.test(text)));
-  const message = `${request} returned HTTP ${status}`;
+  const reason = reasonIn(text);
+  const message = `${request} returned HTTP ${status}${reason && ` (${reason})`}`;
   if (isRateLimit) return new RequestError(message, true, status, waitMs ?? RATE_LIMIT_WAIT_MS);
   return new RequestError(message, status >= 500, status, waitMs);
+}
+
+/**
+ * The explanation in an API's error response, on one line. It is empty for any other body, such as a proxy's page.
+ * @param {string} text
+ * @returns {string}
+ */
+function reasonIn(text) {
+  try {
+    const { message, error, error_description: description, errors } = JSON.parse(text);
+    // GitLab's `message` and GitHub's `errors` list the fields that are invalid.
+    const parts = [message, error, description, errors].filter(Boolean);
+    const reason = parts.map((part) => (typeof part === "string" ? part : JSON.stringify(part))).join(": ");
+    return reason.replace(/\p{C}/gu, " ").slice(0, MAX_REASON_LENGTH);
+  } catch {
+    return "";
+  }
 }
 
 /**

@@ -31,6 +31,7 @@ const proxied = new Set<string | undefined>();
 /** Like Gitea, the server can answer a request for any page with all comments. */
 let ignoresPage = false;
 let listings = 0;
+let afterEdit: (() => void) | undefined;
 
 const server = createServer(async (request, response) => {
   const { pathname, searchParams } = new URL(request.url ?? "", "http://localhost");
@@ -49,11 +50,14 @@ const server = createServer(async (request, response) => {
     const [page, size] = [Number(searchParams.get("page")), Number(searchParams.get("per_page"))];
     return reply(200, comments.slice((page - 1) * size, page * size));
   }
-  if (token === "Bearer read-only") return reply(403);
+  if (token === "Bearer read-only") return reply(403, { message: "Read-only ##[token]" });
   const { body } = (await json(request)) as { body: string };
   if (request.method === "POST" && LIST.test(pathname)) return reply(201, { id: addComment(body, author) });
   const edited = comments[Number(EDIT.exec(`${request.method} ${pathname}`)?.[1])];
-  return edited ? reply(200, Object.assign(edited, { body })) : reply(404);
+  if (!edited) return reply(404);
+  edited.body = body;
+  afterEdit?.();
+  return reply(200, edited);
 });
 await once(server.listen(0, "127.0.0.1"), "listening");
 const api = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -78,6 +82,7 @@ beforeEach(() => {
   proxied.clear();
   ignoresPage = false;
   listings = 0;
+  afterEdit = undefined;
   for (const [name, text] of Object.entries(FILES)) writeFileSync(join(cwd, name), text);
 });
 afterAll(() => {
@@ -114,6 +119,8 @@ const gitlab = (plan: string, { token = "project", flags = [] as string[], title
     ...env,
   });
 
+const jobNamed = (name: string) => ({ GITHUB_JOB: name, CI_JOB_NAME: name });
+
 describe.each(Object.entries({ github, gitlab }))("%s", (_, report) => {
   test("updates its own comment on a later page, and leaves copies by others alone", async () => {
     for (let count = 0; count < 230; count++) addComment(MARKER, REVIEWER);
@@ -144,6 +151,17 @@ describe.each(Object.entries({ github, gitlab }))("%s", (_, report) => {
     expect(comments.map(({ body }) => body)).toEqual([MARKER, expect.not.stringContaining("aws_iam_role")]);
   });
 
+  test("adopts an untitled comment that belongs to no step, in only one step", async () => {
+    addComment(`${MARKER}Earlier`, BOT);
+    await report("loss.json", { env: jobNamed("db") });
+    await report("empty.json", { env: jobNamed("web") });
+    await report("safe.json", { env: jobNamed("db") });
+    expect(comments.map(({ body }) => body)).toEqual([
+      expect.stringMatching(/^<!-- whyreplace step \w+ -->\n.*aws_iam_role/s),
+      expect.stringContaining("No changes"),
+    ]);
+  });
+
   test("says in the comment that the check failed, until it passes", async () => {
     await report("loss.json");
     expect(comments[0]?.body).toMatch(/^## .*\n\n\*\*Gate failed/m);
@@ -168,8 +186,52 @@ describe.each(Object.entries({ github, gitlab }))("%s", (_, report) => {
   ])("gates %s with a token that cannot comment", async (plan, status) => {
     expect(await report(plan, { token: "read-only" })).toEqual({
       status,
-      log: expect.stringContaining("HTTP 403"),
+      log: expect.stringContaining("HTTP 403 (Read-only ##\\u005btoken])"),
     });
+  });
+});
+
+describe("an untitled comment of the action", () => {
+  const STEP = {
+    GITHUB_WORKFLOW_REF: "o/r/.github/workflows/plan.yml@refs/pull/7/merge",
+    GITHUB_JOB: "plan",
+    GITHUB_ACTION: "__o_whyreplace",
+    GITHUB_WORKSPACE: cwd,
+    MATRIX_VALUES: JSON.stringify({ stack: "db", image: `app:${"a".repeat(40)}` }),
+  };
+
+  test.each([
+    { GITHUB_WORKFLOW_REF: "o/r/.github/workflows/web.yml@refs/pull/7/merge" },
+    { GITHUB_JOB: "web" },
+    { GITHUB_ACTION: "__o_whyreplace_2" },
+    { GITHUB_WORKSPACE: tmpdir() },
+    { MATRIX_VALUES: '{"stack": "web"}' },
+  ])("is not overwritten by a step with %j", async (other) => {
+    await github("loss.json", { env: STEP });
+    await github("empty.json", { env: { ...STEP, ...other } });
+    expect(comments.map(({ body }) => body)).toEqual([
+      expect.stringContaining("Data loss"),
+      expect.stringContaining("No changes"),
+    ]);
+  });
+
+  test("is updated by the same step after another push", async () => {
+    await github("loss.json", { env: { ...STEP, GITHUB_RUN_ID: "1" } });
+    const later = {
+      GITHUB_RUN_ID: "2",
+      GITHUB_WORKFLOW_REF: "o/r/.github/workflows/plan.yml@refs/heads/main",
+      MATRIX_VALUES: JSON.stringify({ stack: "db", image: `app:${"b".repeat(40)}` }),
+    };
+    await github("empty.json", { env: { ...STEP, ...later } });
+    expect(comments).toMatchObject([{ body: expect.stringContaining("No changes") }]);
+  });
+
+  test("is posted again if a parallel job adopts the same comment", async () => {
+    const rival = "<!-- whyreplace step 0 -->\nNo changes";
+    addComment(MARKER, BOT);
+    afterEdit = () => Object.assign(comments[0] ?? {}, { body: rival });
+    await github("loss.json", { env: STEP });
+    expect(comments.map(({ body }) => body)).toEqual([rival, expect.stringContaining("Data loss")]);
   });
 });
 
@@ -286,7 +348,7 @@ test("the comment links to the run, and names only the planned commit", async ()
   await gitlab("safe.json", {
     env: { CI_JOB_URL: `${api}/jobs/5`, CI_COMMIT_SHA: merge, CI_MERGE_REQUEST_SOURCE_BRANCH_SHA: head },
   });
-  expect(comments[0]?.body).toContain(`${head} · [View the run](${api}/jobs/5)`);
+  expect(comments[1]?.body).toContain(`${head} · [View the run](${api}/jobs/5)`);
 });
 
 test("the action gates two streams of manifests, and prints the entry that approves a removal", async () => {

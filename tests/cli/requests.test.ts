@@ -26,6 +26,22 @@ test.each<[status: number, headers: Record<string, string>, waits: number[]]>([
   expect(waits).toEqual(expected);
 });
 
+test.each([
+  ['{"message": "Resource not accessible by integration"}', " (Resource not accessible by integration)"],
+  ['{"error": "insufficient_scope", "error_description": "Needs api."}', " (insufficient_scope: Needs api.)"],
+  ['{"message": {"note": ["is too long"]}}', ' ({"note":["is too long"]})'],
+  [
+    '{"message": "Validation Failed", "errors": [{"field": "body"}]}',
+    ' (Validation Failed: [{"field":"body"}])',
+  ],
+  ['{"message": "a\\n::error::b"}', " (a ::error::b)"],
+  [JSON.stringify({ message: "x".repeat(999) }), ` (${"x".repeat(300)})`],
+  ...["<html>Forbidden", "", "null", "{}"].map((body) => [body, ""]),
+])("a failed request states the reason in its response (%#)", (body, reason) => {
+  const { message } = responseError("GET /", new Response("", { status: 403 }), body);
+  expect(message).toBe(`GET / returned HTTP 403${reason}`);
+});
+
 test.each<[url: string, env: NodeJS.ProcessEnv, proxy: string | undefined]>([
   ["https://api.a.test", { HTTPS_PROXY: "p:1" }, "http://p:1/"],
   ["https://api.a.test", { HTTPS_PROXY: "p:1", https_proxy: "https://q" }, "https://q/"],
