@@ -8,6 +8,7 @@ const SYNONYMS = {
   action: /action|^(?:op|operation|change|verb)s?$/,
   reason: /reason|^(?:why|because|justification|rationale|comment|description|note)s?$/,
   until: /until|^(?:expir\w*|valid(?:to|till|thru|through)|deadline|enddate|endsat|notafter|till?|ttl)$/,
+  deposed: /d[ei]s?pos+ed/,
 };
 
 export type AllowField = keyof typeof SYNONYMS;
@@ -24,7 +25,7 @@ const normalize = (key: string): string =>
 /** Returns the field that an unknown key of an entry was probably meant to be. */
 export function intendedField(key: string, entryKeys: readonly string[]): AllowField | undefined {
   const word = normalize(key);
-  if (ANNOTATIONS.includes(word)) return undefined;
+  if (Object.hasOwn(SYNONYMS, key) || ANNOTATIONS.includes(word)) return undefined;
   const fields = Object.keys(SYNONYMS) as AllowField[];
   const forms = [word, word.replace(/s$/, ""), word.replace(/es$/, "")];
   // If the entry has the field itself, a synonym is an annotation and no mistake, such as `comment` beside

@@ -21,8 +21,10 @@ function isDay(value: unknown): boolean {
   return !Number.isNaN(time) && new Date(time).toISOString().startsWith(value);
 }
 
-/** A validator and a description for each field. */
-export const APPROVAL_FIELDS: Record<AllowField, [is: (value: unknown) => boolean, expected: string]> = {
+type FieldCheck = [is: (value: unknown) => boolean, expected: string];
+
+/** A validator and a description for each field. A file and the API each have their own for `deposed`. */
+export const APPROVAL_FIELDS: Record<Exclude<AllowField, "deposed">, FieldCheck> = {
   address: [isText, "the address of a resource"],
   action: [(value) => ACTIONS.includes(value as string), `one of ${ACTIONS.join(", ")}`],
   reason: [isText, "a non-empty string"],

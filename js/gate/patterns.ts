@@ -17,7 +17,8 @@ export const wholeText = (pattern: string): RegExp => new RegExp(`^${sourceOf(pa
 
 /**
  * Matches a type or an address, and as `-target` does, the instances and contents of an address. The pattern may omit any instance key:
- * `module.app.t.db` matches `module.app["eu"].t.db[0]`. An object that moved also matches by its previous address.
+ * `module.app.t.db` matches `module.app["eu"].t.db[0]`. An object that moved also matches by its previous address. `TYPE.*` means
+ * that type, so it matches in modules too.
  */
 export function onlyMatcher(pattern: string, report: Report): ResourceTest {
   const whole = wholeText(pattern);
@@ -26,8 +27,10 @@ export function onlyMatcher(pattern: string, report: Report): ResourceTest {
   const prefix = new RegExp(`^${parts.join(`${optionalKey}\\.`)}(?:$|[.[])`, "s");
   // Match a URN whole, because its dots and brackets are part of the name. Other addresses match by prefix.
   const matches = (address: string) => (isUrn(address) ? whole : prefix).test(address);
+  const typePatterns = [whole, wholeText(pattern.replace(/^([^.]+)\.\*$/, "$1"))];
   const matchesType = (type: string) =>
-    shortToken(type) === shortToken(pattern) || spellingsOf(type).some((each) => whole.test(each));
+    shortToken(type) === shortToken(pattern) ||
+    spellingsOf(type).some((spelling) => typePatterns.some((each) => each.test(spelling)));
   // Pulumi's text can omit URNs and name a resource `type::name`,
   // so compare those parts unless both are URNs.
   const matchesName = (address: string) =>

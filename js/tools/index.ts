@@ -61,9 +61,6 @@ export const WITH_KEY_LISTS: readonly Format[] = ["pulumi-text"];
 /** The formats in which users paste an update that returns after each apply. */
 export const WITH_RECURRING_UPDATES: readonly Format[] = ["terraform-text"];
 
-/** IDs of the tools whose resource types are not assessed for data loss. */
-export const WITHOUT_DATA_LOSS_FACTS: readonly string[] = ["databricks"];
-
 export const PAIR_TOOL_NAMES = {
   terraform: "Terraform",
   pulumi: "Pulumi",

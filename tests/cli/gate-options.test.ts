@@ -55,6 +55,7 @@ describe("unknown keys in an allow file", () => {
       action: "actions acton",
       until: "untill Until expires expiration_date valid-until",
       reason: "reasons raeson",
+      deposed: "Deposed desposed depose disposed deposed_key deposedId",
     }).flatMap(([field, keys]) => keys.split(" ").map((key) => [key, field])),
   )("%s is an error that suggests %s", (key, field) => {
     expect(runEntry({ [key]: "staging" })).toMatchObject({
@@ -71,15 +72,16 @@ describe("unknown keys in an allow file", () => {
     expect(runEntry({ [field]: undefined, [key]: "x" }).stderr).toContain(`did you mean "${field}"?`);
   });
 
-  test.each("ticket approved_by comment owner task slack region status id $schema __proto__".split(" "))(
-    "%s is a warning",
-    (key) => {
-      expect(runEntry({ [key]: "x" })).toMatchObject({
-        status: 0,
-        stderr: expect.stringMatching(/^whyreplace: warning: allow, line 1, column \d+: unknown key .*\n$/),
-      });
-    },
-  );
+  test.each(
+    "ticket approved_by comment owner task slack deployed deposit region status id $schema __proto__".split(
+      " ",
+    ),
+  )("%s is a warning", (key) => {
+    expect(runEntry({ [key]: "x" })).toMatchObject({
+      status: 0,
+      stderr: expect.stringMatching(/^whyreplace: warning: allow, line 1, column \d+: unknown key .*\n$/),
+    });
+  });
 
   test.each([
     `[\n  ${JSON.stringify(ENTRY)},\n  {"reason": "stacks", "stacks": null}\n]`,

@@ -30,6 +30,16 @@ test.each([
 });
 
 test.each([
+  ["--only", "t_db.*", 1],
+  ["--only", "t_d*.*", 1],
+  ["--only", "t_d.*", 0],
+  ["--only", "main.*", 0],
+  ["--except", "t_db.*", 1],
+])("%s %s exits with %d for a t_db in a module", (option, pattern, expected) => {
+  expect(status({ ...rebuilt(NESTED), resource: { type: '"t_db"' } }, option, pattern)).toBe(expected);
+});
+
+test.each([
   [["--only", "t_db.old"], 1],
   [["--only", "t_db.new"], 1],
   [["--except", "t_db.new"], 1],

@@ -25,12 +25,6 @@ const WITH_SECRET = deletion(
 
 const RETAINED_CLAIMS = file("tests/cli/cases/risks/data-loss/claims-reused.json");
 
-const DATABRICKS = {
-  plan_version: 2,
-  cli_version: "0.290.0",
-  plan: { "resources.jobs.nightly": { action: "delete" } },
-};
-
 /** Each must get a danger or a warning. */
 const WARNED: Record<string, () => Plan> = {
   "several risks": () => reviewed(planOf([...RISKY_CHANGES])),
@@ -51,7 +45,6 @@ const WARNED: Record<string, () => Plan> = {
   "retained claims": () => reviewed(RETAINED_CLAIMS),
   "omitted dependents": () => reviewed(file("tests/corpus/cdk-diff/cascade-join.txt")),
   "a log of differences": () => reviewed("DIFF size: old=1 new=2"),
-  "a tool without data-loss facts": () => reviewed(DATABRICKS),
 };
 
 const OTHERS = [
