@@ -87,7 +87,9 @@ function standInOptions(home, definitions) {
  * @returns {Promise<Outcome>}
  */
 export async function runGitLab({ home, project, api }) {
-  write(join(project, ".gitlab-ci.yml"), recipe("GitLab CI"));
+  // The job runs in a shell instead of its Alpine image, so it uses the Node.js on the PATH.
+  const pipeline = replaced(recipe("GitLab CI"), "apk add --no-cache nodejs npm", "node --version");
+  write(join(project, ".gitlab-ci.yml"), pipeline);
   write(join(project, "tools", TARBALL), api.tarball);
   await commit(home, project);
 
@@ -104,7 +106,7 @@ export async function runGitLab({ home, project, api }) {
     ...Object.entries(variables).map(([name, value]) => `--variable=${name}=${value}`),
   ]);
 
-  const finished = /^review +finished in .*?(?:FAIL (\d+) *)?$/m.exec(log);
+  const finished = /^plan +finished in .*?(?:FAIL (\d+) *)?$/m.exec(log);
   return { passed, log, exitCode: finished ? (finished[1] ?? "0") : undefined };
 }
 

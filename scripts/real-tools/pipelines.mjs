@@ -63,7 +63,7 @@ const PUSHES = [
     comment: /Gate inconclusive.*large/s,
   },
   { name: "a failed gate", configuration: REPLACED, exitCode: "1", comment: /Gate failed.*west/s },
-  // Terraform saves no plan, and would leave a stale one in place. GitLab's `plan.json` is then empty.
+  // Terraform saves no plan, and would leave a stale one in place.
   {
     name: "a syntax error",
     configuration: resource("input ="),
