@@ -3,9 +3,12 @@
 //! A cache belongs to one review, and so to one set of rules. A resource enters it before the secrets of the other resources are
 //! known. Only its documents are available until [`ResourceCache::read`] has given it those secrets.
 
+use super::resource;
+use crate::model::Plan;
 use crate::plan::trace::id::ChangeId;
 use crate::resource::{Documents, ReviewedResource};
-use std::cell::Cell;
+use json_diff::json::Limits;
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -70,7 +73,7 @@ impl ResourceCache {
         self.already_read(id).cloned()
     }
 
-    pub fn documents(&self, id: ChangeId) -> Option<Documents> {
+    fn documents(&self, id: ChangeId) -> Option<Documents> {
         let reviewed = self.already_read(id).or_else(|| self.unread.get(&id))?;
         Some(reviewed.documents.clone())
     }
@@ -89,6 +92,22 @@ impl ResourceCache {
             Some((last, reviewed)) if *last == id => Some(reviewed),
             _ => self.read.get(&id),
         }
+    }
+}
+
+/// The parsed values of a plan's resources.
+#[derive(Clone, Copy)]
+pub struct PlanDocuments<'p> {
+    pub plan: &'p Plan,
+    pub limits: Limits,
+    pub cache: &'p RefCell<ResourceCache>,
+}
+
+impl PlanDocuments<'_> {
+    /// Parses a resource's values only if its evaluation is not cached. `None` if they are unreadable.
+    pub fn of(&self, id: ChangeId) -> Option<Documents> {
+        let cached = self.cache.borrow().documents(id);
+        cached.or_else(|| resource::documents(self.plan, &self.plan.changes[id], self.limits).ok())
     }
 }
 

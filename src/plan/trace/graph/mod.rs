@@ -4,3 +4,4 @@ pub mod affects;
 pub mod cascade;
 pub mod fixpoint;
 pub mod ids;
+pub mod uses;

@@ -24,8 +24,8 @@ pub struct SuppliedAttributes {
 #[derive(Default)]
 pub struct ValueCaches {
     pub(super) argument_uses: OnceCell<ArgumentUses>,
-    /// The destroyed objects, each with one of its cloud IDs.
-    pub(super) lost_ids: OnceCell<Vec<(ChangeId, String)>>,
+    /// The cloud IDs of the destroyed objects, sorted.
+    pub(super) lost_ids: OnceCell<Vec<(String, ChangeId)>>,
     pub(super) shared_objects: OnceCell<SharedObjects>,
     pub(super) parts: PartIndexes,
     /// The removed objects whose users switch to a new, empty one.
