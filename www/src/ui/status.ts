@@ -16,12 +16,12 @@ export function progressView({ analysis, navigation }: Context): View {
     analysis.cancel();
     void navigation.to("#retry");
   };
-  const { earlyTotals } = analysis;
+  const { totals, losesData } = analysis.progress ?? {};
   const activity = analysis.isLoading ? "Loading…" : task?.label;
-  const label = earlyTotals
-    ? html`<b class="early-totals">${earlyTotals}.</b> Still looking for risks and causes…`
+  const label = totals
+    ? html`<span><b class="early-totals">${totals}.</b> Still looking for risks and causes…</span>`
     : activity;
-  const progress = html`<p class="progress">
+  const progress = html`<p class="progress ${losesData ? "loses-data" : ""}">
     <progress aria-label="Progress"></progress> ${label} ${button("Cancel", cancel)}
   </p>`;
   return html`<div aria-live="polite">${task && progress}</div>`;
