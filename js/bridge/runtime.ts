@@ -1,5 +1,6 @@
 // Starts a WebAssembly module, copies documents into its memory, and restarts it after a trap.
 
+import { decodeLossy, decodeText, isUtf8 } from "../text/encoding.js";
 import type { EncodedDocument } from "./documents.js";
 import { type ModuleLoader, readFileUrl } from "./module-file.js";
 
@@ -24,6 +25,7 @@ class NoMemory extends RangeError {
 }
 
 const ENCODER = /* @__PURE__ */ new TextEncoder();
+const WITH_MARK = { ignoreBOM: true };
 
 export class Runtime<Module extends Bindings> {
   /** The synchronous source of the module's bytes. An entry point can replace it. */
@@ -109,12 +111,15 @@ export class Runtime<Module extends Bindings> {
     this.#memory = new Uint8Array();
   }
 
-  /** Copies a document into the module. The call that takes it frees it. */
+  /** Copies a document into the module, as UTF-8. The call that takes it frees it. */
   buffer(input: EncodedDocument): Pointer {
-    if (typeof input !== "string") return this.#ofBytes(input);
-    // UTF-8 cannot encode a lone surrogate, so pass such text as UTF-16. The module then reports its
-    // position.
-    return input.isWellFormed() ? this.#ofText(input) : this.#ofBytes(utf16(input));
+    if (typeof input === "string")
+      return input.isWellFormed() ? this.#ofText(input) : this.#ofBytes(invalidAt(input, /\p{Surrogate}/u));
+    if (isUtf8(input)) return this.#ofBytes(input);
+
+    const text = decodeText(input, WITH_MARK);
+    if (text !== undefined) return this.#ofText(text);
+    return this.#ofBytes(invalidAt(decodeLossy(input, WITH_MARK), /\uFFFD/));
   }
 
   #ofBytes(bytes: Uint8Array): Pointer {
@@ -157,12 +162,8 @@ export class Runtime<Module extends Bindings> {
   }
 }
 
-/** Little-endian UTF-16 with a byte order mark. */
-function utf16(text: string): Uint8Array {
-  const bytes = new DataView(new ArrayBuffer(2 + text.length * 2));
-  bytes.setUint16(0, 0xfeff, true);
-  for (let index = 0; index < text.length; index++) {
-    bytes.setUint16(2 + index * 2, text.charCodeAt(index), true);
-  }
-  return new Uint8Array(bytes.buffer);
+/** The text before `damage` in UTF-8, and then an invalid byte, whose position the module reports. */
+function invalidAt(text: string, damage: RegExp): Uint8Array {
+  const bytes = ENCODER.encode(`${text.slice(0, text.search(damage))}?`);
+  return bytes.fill(0xff, -1);
 }

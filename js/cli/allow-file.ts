@@ -7,7 +7,7 @@ import { APPROVAL_FIELDS } from "../gate/approvals.js";
 import type { Diagnostic, Range } from "../generated/types.js";
 import type { Approval } from "../model/gate.js";
 import { diagnosticLine } from "../render/text/diagnostics.js";
-import { decodeText } from "../text/decode.js";
+import { decodeLossy } from "../text/encoding.js";
 import { displayName, readInput } from "./documents.js";
 import { UserError } from "./exit.js";
 import { printMessages } from "./terminal.js";
@@ -86,7 +86,7 @@ function deposedKey(
   if (typeof deposed !== "number") return typeof deposed === "string" ? deposed : undefined;
   const range = valueRange(bytes, list, [index], "deposed");
   if (!range) throw new UserError(`${name}: "deposed" of exception ${index + 1} must be a string.`);
-  return decodeText(bytes).slice(range.start.offset, range.end.offset);
+  return decodeLossy(bytes).slice(range.start.offset, range.end.offset);
 }
 
 const isDeposedKey = ({ deposed }: ParsedApproval, key: string): boolean =>
@@ -120,7 +120,7 @@ function valueRange(
 function keyPosition(bytes: Uint8Array, document: unknown, parent: [index?: number], key: string): string {
   const value = valueRange(bytes, document, parent, key);
   if (!value) return "";
-  const before = decodeText(bytes).slice(0, value.start.offset);
+  const before = decodeLossy(bytes).slice(0, value.start.offset);
   const start = before.lastIndexOf(key);
   const lines = (start < 0 ? before : before.slice(0, start).replace(/["']$/, "")).split("\n");
   return `, line ${lines.length}, column ${(lines.at(-1)?.length ?? 0) + 1}`;

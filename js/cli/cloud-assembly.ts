@@ -2,7 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync, realpathSync } from "node:fs";
 import { join, sep } from "node:path";
-import { decodeText } from "../text/decode.js";
+import { decodeLossy, decodeText } from "../text/encoding.js";
 import { readError, readInput } from "./documents.js";
 import { UserError } from "./exit.js";
 import { isDirectory } from "./stack-files.js";
@@ -53,7 +53,7 @@ export async function readAssembly(folder: string): Promise<Map<string, Assembly
       for (const entry of await readAssembly(inside(folder, artifact.properties?.directoryName)))
         stacks.set(...entry);
     } else if (artifact?.type === "aws:cloudformation:stack") {
-      const template = decodeText(await readInput(inside(folder, artifact.properties?.templateFile)));
+      const template = await readTemplate(inside(folder, artifact.properties?.templateFile));
       stacks.set(id, {
         displayName: stagedName(artifact),
         template,
@@ -82,7 +82,7 @@ function artifactsIn(folder: string): Record<string, AssemblyArtifact | null> {
     );
   }
   try {
-    const { artifacts, missing } = JSON.parse(decodeText(readFileSync(file)).trimStart());
+    const { artifacts, missing } = JSON.parse(decodeLossy(readFileSync(file)).trimStart());
     if (missing?.length > 0)
       throw new Error("context lookups are unresolved, so the templates have placeholder values");
     return artifacts ?? {};
@@ -91,10 +91,16 @@ function artifactsIn(folder: string): Record<string, AssemblyArtifact | null> {
   }
 }
 
+async function readTemplate(file: string): Promise<string> {
+  const text = decodeText(await readInput(file));
+  if (text === undefined) throw readError(file, new Error("invalid UTF-8 or UTF-16"));
+  return text;
+}
+
 async function nestedTemplates(folder: string): Promise<Map<string, string>> {
   const templates = new Map<string, string>();
   for (const name of list(folder).filter((each) => each.endsWith(NESTED)))
-    templates.set(name, decodeText(await readInput(join(folder, name))));
+    templates.set(name, await readTemplate(join(folder, name)));
   return templates;
 }
 

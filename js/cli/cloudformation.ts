@@ -4,7 +4,7 @@ import { reviewTemplateStacks, reviewTemplates } from "../api/cloudformation.js"
 import { schemas } from "../generated/cloudformation-schemas.js";
 import type { PlanOptions } from "../model/options.js";
 import type { Plan } from "../model/report.js";
-import { decodeText } from "../text/decode.js";
+import { decodeText } from "../text/encoding.js";
 import { areTemplates } from "../tools/cloudformation/detect.js";
 import { type AssemblyStack, readAssembly } from "./cloud-assembly.js";
 import { UserError } from "./exit.js";
@@ -74,13 +74,9 @@ export async function assemblyReport(
   return reviewTemplateStacks(stacks, schemas, options);
 }
 
+/** A file that is too large or undecodable gives empty text. The comparison later reports the cause. */
 function textOf(bytes: Uint8Array): string {
-  try {
-    return bytes.length > MAX_TEMPLATE_BYTES ? "" : decodeText(bytes);
-  } catch {
-    // Treat undecodable bytes as empty text. The comparison later reports the encoding, with a position.
-    return "";
-  }
+  return bytes.length > MAX_TEMPLATE_BYTES ? "" : (decodeText(bytes) ?? "");
 }
 
 type AssemblyStacks = ReadonlyMap<string, AssemblyStack>;

@@ -2,7 +2,7 @@
 
 import { createReadStream, fstatSync } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
-import { checkSize, decompress, readAll } from "../text/decode.js";
+import { checkSize, decompress, readAll } from "../text/bytes.js";
 import { UserError } from "./exit.js";
 import { io } from "./io.js";
 import { MAX_BYTES } from "./limits.js";

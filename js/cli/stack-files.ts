@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
 import { detect, review } from "../api/index.js";
 import { stackNames } from "../model/stack-names.js";
-import { decodeText } from "../text/decode.js";
+import { decodeLossy } from "../text/encoding.js";
 import { firstOf, pluralize } from "../text/strings.js";
 import { readError } from "./documents.js";
 import { UserError } from "./exit.js";
@@ -84,7 +84,7 @@ function isRecognized(bytes: Uint8Array): boolean {
   return confidence === "certain" && format !== "refused" && format !== "pairs";
 }
 
-const hasPlan = (bytes: Uint8Array): boolean => isRecognized(bytes) || YAML_PLAN.test(decodeText(bytes));
+const hasPlan = (bytes: Uint8Array): boolean => isRecognized(bytes) || YAML_PLAN.test(decodeLossy(bytes));
 
 /** Source code and documentation can quote parts of a plan. */
 const isWholePlan = (bytes: Uint8Array): boolean =>

@@ -1,6 +1,6 @@
 // Tells the output of `--json` from other input, without parsing an ordinary plan.
 
-import { decodeText } from "../text/decode.js";
+import { decodeLossy, decodeText } from "../text/encoding.js";
 import { isReportField } from "./read-report.js";
 
 /** The number of leading bytes that `mayBeSavedReport` reads. */
@@ -15,21 +15,23 @@ const SIGNATURE =
 const PREAMBLE = /^(?:\s*(?:```|\/\/|#|whyreplace: ).*\r?\n)+/;
 
 /** Blanks the lines around the JSON, so that line numbers stay correct. */
-function textOf(input: string | Uint8Array): string {
-  const text = typeof input === "string" ? input : decodeText(input);
+function withoutSurroundings(text: string): string {
   return text.replace(PREAMBLE, (lines) => lines.replace(/.+/g, "")).replace(/\n```\s*$/, "");
 }
 
 /** Any field may come first, as after `jq --sort-keys`. */
 export function mayBeSavedReport(input: string | Uint8Array): boolean {
-  const key = FIRST_KEY.exec(textOf(input.slice(0, HEAD_BYTES)))?.[1];
+  const head = input.slice(0, HEAD_BYTES);
+  const key = FIRST_KEY.exec(withoutSurroundings(typeof head === "string" ? head : decodeLossy(head)))?.[1];
   return key !== undefined && isReportField(key);
 }
 
 /** Returns the text of a saved report, valid or not, and undefined for any other input. */
 export function savedReportText(input: string | Uint8Array): string | undefined {
   if (!mayBeSavedReport(input)) return undefined;
-  const text = textOf(input);
+
+  // Leave invalid bytes to the core, which reports their position.
+  const text = withoutSurroundings(typeof input === "string" ? input : (decodeText(input) ?? ""));
   return SIGNATURE.test(text) || hasReportFields(text) ? text : undefined;
 }
 

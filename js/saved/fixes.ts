@@ -1,6 +1,7 @@
 // Upgrades the fixes of stored reports to the fields that the core now supplies.
 
 import { isLive } from "../bridge/source.js";
+import type { Stake } from "../generated/types.js";
 import { happensTo, isAvoidable } from "../model/actions.js";
 import type { Fix } from "../model/fix.js";
 import { lookupIn } from "../model/lookup.js";
@@ -35,7 +36,8 @@ function withPrimary(resource: Resource, stored: readonly Fix[]): Fix[] {
 
 /** Early releases have these steps only in `atStake`. */
 function migrationOf(resource: Resource, fixes: readonly Fix[]): Fix[] {
-  const { address, atStake } = resource;
+  const { address } = resource;
+  const atStake: (Stake & { safeOrder?: string[] }) | null = resource.atStake;
   const steps = atStake?.holdsData === "surely" && atStake.ending !== "kept" ? atStake.safeOrder : [];
   if (!Array.isArray(steps) || steps.length === 0 || happensTo(resource).action !== "replace") return [];
   if (isAvoidable(resource) || fixes.some(({ kind }) => kind === "migrate" || kind === "delete-first"))

@@ -10,6 +10,7 @@ import { TARGET, wasmToolchain } from "./toolchain.mjs";
 const BUNDLED = [
   "@dagrejs/dagre",
   "@dagrejs/graphlib",
+  "@exodus/bytes",
   "diff",
   "lit",
   "lit-element",

@@ -79,7 +79,7 @@ fn with_stream_objects(documents: Documents, limits: Limits) -> Documents {
 }
 
 impl Comparison {
-    /// Compares two documents of one resource: JSON, YAML, or a printed JavaScript or Python value, in UTF-8 or UTF-16.
+    /// Compares two documents of one resource: JSON, YAML, or a printed JavaScript or Python value, in UTF-8.
     ///
     /// An unreadable document produces a refused report. So do two stack exports, which [`Comparison::review_exports`] compares.
     pub fn new(old: Vec<u8>, new: Vec<u8>, extra: ExtraInputs, options: Options) -> Comparison {
@@ -142,7 +142,7 @@ impl Comparison {
         Comparison::refused(&[(old, Input::Old), (new, Input::New)], extra.rules, None)
     }
 
-    /// Analyzes a plan in any supported format, encoded as UTF-8 or UTF-16 and possibly embedded in a log.
+    /// Analyzes a plan in any supported format, encoded as UTF-8 and possibly embedded in a log.
     /// Unsupported input produces a refused report whose diagnostics suggest a command to run.
     pub fn review(plan: Vec<u8>, rules: Option<Vec<u8>>, options: Options) -> Comparison {
         match dispatch::read(plan, read_options(&options)).map(|plan| with_inferred_types(plan, &options)) {

@@ -84,8 +84,6 @@ pub struct Stake {
     pub note: Option<String>,
     /// The name of the final snapshot.
     pub snapshot: Option<String>,
-    /// Steps that preserve the data during an intended replacement.
-    pub safe_order: Vec<&'static str>,
     /// A caveat on the reported loss. Gates ignore it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]

@@ -166,17 +166,8 @@ impl Redact for (Impact, Option<Stake>) {
     fn redact(&mut self, redaction: &Redaction) {
         let (Impact { destruction: _, data_loss: _, unknown_type: _ }, stake) = self;
         let Some(stake) = stake else { return };
-        let Stake {
-            kind: _,
-            holds_data: _,
-            lost: _,
-            ending: _,
-            days: _,
-            note: _,
-            snapshot,
-            safe_order: _,
-            caveat: _,
-        } = stake;
+        let Stake { kind: _, holds_data: _, lost: _, ending: _, days: _, note: _, snapshot, caveat: _ } =
+            stake;
 
         snapshot.take_if(|name| redaction.secrets.has(name));
         snapshot.redact(redaction);

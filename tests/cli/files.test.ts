@@ -4,7 +4,7 @@ import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { review } from "whyreplace";
 import { stackNames } from "#package/model/stack-names.js";
-import { DecodeError, decompress } from "#package/text/decode.js";
+import { DecodeError, decompress } from "#package/text/bytes.js";
 import { planOf, replaced, updated } from "../support/plans.js";
 import { runCliWith as run } from "../support/run-cli.js";
 

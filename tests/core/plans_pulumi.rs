@@ -1110,13 +1110,11 @@ fn two_states_are_compared_resource_by_resource() {
 #[test]
 fn state_pairs_are_detected() {
     let state = export(&[held("r", &json!({"inputs": {"a": 1}}))]).to_string();
-    let wide = |text: &str| -> Vec<u8> { text.encode_utf16().flat_map(u16::to_le_bytes).collect() };
     let other = r#"{"deployment": {"replicas": 1}, "checkpoint": {}}"#;
     let late = format!(r#"{{"a": "{}", "deployment": {{"manifest": {{}}}}}}"#, "x".repeat(5_000));
     let cut = &state[..state.len() - 2];
-    let table: [(&str, Vec<u8>, Vec<u8>, Format); 7] = [
+    let table: [(&str, Vec<u8>, Vec<u8>, Format); 6] = [
         ("two", state.clone().into(), state.clone().into(), Format::PulumiExport),
-        ("in UTF-16", wide(&state), state.clone().into(), Format::PulumiExport),
         (
             "with a byte order mark",
             format!("\u{feff}{state}").into(),

@@ -46,8 +46,6 @@ const utf16 = (text: string): Buffer => Buffer.from(text, "utf16le");
 export const ENCODINGS = {
   "UTF-8": (text) => Buffer.from(text),
   "UTF-8 with BOM": (text) => Buffer.from(`\ufeff${text}`),
-  "UTF-16LE": utf16,
   "UTF-16LE with BOM": (text) => utf16(`\ufeff${text}`),
-  "UTF-16BE": (text) => utf16(text).swap16(),
   "UTF-16BE with BOM": (text) => utf16(`\ufeff${text}`).swap16(),
 } satisfies Record<string, (text: string) => Buffer>;

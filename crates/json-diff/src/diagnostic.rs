@@ -97,7 +97,7 @@ codes! {
     TooDeep "too-deep" Error;
     /// The document does not fit in memory.
     OutOfMemory "out-of-memory" Error;
-    /// The bytes are neither UTF-8 nor UTF-16.
+    /// The bytes are neither UTF-8 nor UTF-16 with a byte order mark.
     Encoding "encoding" Error;
     /// An unexpected token.
     Unexpected "unexpected" Error;

@@ -197,7 +197,6 @@ fn stated_stake() -> Stake {
         days: None,
         note: Some("The plan marks it as stateful".to_owned()),
         snapshot: None,
-        safe_order: Vec::new(),
         caveat: None,
     }
 }

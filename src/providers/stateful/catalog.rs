@@ -107,7 +107,7 @@ impl ResourceType {
         variant_steps.filter(|steps| !steps.is_empty()).unwrap_or(&category.safe_order)
     }
 
-    /// Adds this type's unconditional steps. Its own `lost` replaces that of the category, but not that of a setting.
+    /// This type's own `lost` replaces that of the category, but not that of a setting.
     pub fn word(&self, stake: Stake) -> Stake {
         let Some(category) = Category::of(&stake) else { return stake };
         let lost = match self.variant(category).and_then(|variant| variant.lost.as_deref()) {
@@ -115,11 +115,7 @@ impl ResourceType {
             _ => stake.lost,
         };
 
-        Stake {
-            lost,
-            safe_order: self.safe_order(category).iter().filter_map(MigrationStep::general_text).collect(),
-            ..stake
-        }
+        Stake { lost, ..stake }
     }
 
     /// Translates the path of a Terraform attribute.

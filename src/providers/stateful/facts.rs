@@ -63,7 +63,6 @@ impl Category {
             days: None,
             note: None,
             snapshot: None,
-            safe_order: Vec::new(),
             caveat: None,
         }
     }
@@ -75,18 +74,6 @@ impl Category {
 pub enum MigrationStep {
     Always(String),
     Conditional(ConditionalStep),
-}
-
-impl MigrationStep {
-    /// The text, unless the step applies only to some types or settings.
-    pub fn general_text(&self) -> Option<&str> {
-        match self {
-            Self::Always(text) => Some(text),
-            Self::Conditional(step) => {
-                (step.of.is_none() && step.when.is_none() && step.r#if.is_empty()).then_some(&step.text)
-            }
-        }
-    }
 }
 
 #[derive(Deserialize)]

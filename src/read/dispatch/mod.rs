@@ -1,4 +1,4 @@
-//! Turns input into a [`Plan`]: decodes and restores the text, extracts the JSON documents, chooses a reader from the registry, runs
+//! Turns input into a [`Plan`]: validates and restores the text, extracts the JSON documents, chooses a reader from the registry, runs
 //! it, and scans the rest of the input for changes that it did not read.
 //!
 //! Values are skipped and kept as spans of the input, so large plans are cheap and positions stay exact.
@@ -24,7 +24,6 @@ use super::excerpt::{outranks_plan_fragment, outside_hunks};
 use super::tools::TOOLS;
 use super::tools::common::builder::PlanBuilder;
 use super::tools::common::copied;
-use super::tools::common::decode::{DecodedInput, decode};
 use super::tools::common::extract::ExtractedDocuments;
 use super::tools::common::reader::DocumentUnit;
 use super::tools::terraform::formats::binary_hint;
@@ -196,7 +195,7 @@ pub fn detect(bytes: Vec<u8>) -> DetectedFormat {
         return hint.detected(Confidence::Certain);
     }
 
-    let Ok((text, _)) = decode(bytes).map(copied::restore) else { return unknown() };
+    let Ok((text, _)) = Source::read(bytes).map(copied::restore) else { return unknown() };
     if has_no_plan_outside_hunks(&text) && outranks_plan_fragment(&text) {
         return unknown();
     }
@@ -247,7 +246,7 @@ fn detect_restored(text: String) -> DetectedFormat {
     }
 }
 
-fn decoded(bytes: Vec<u8>, limits: Limits) -> Result<DecodedInput, ParseFailure> {
+fn decoded(bytes: Vec<u8>, limits: Limits) -> Result<String, ParseFailure> {
     if let Some(hint) = binary_hint(&bytes) {
         return Err(ParseFailure::new(Source::default(), hint.problem(None)));
     }
@@ -255,7 +254,7 @@ fn decoded(bytes: Vec<u8>, limits: Limits) -> Result<DecodedInput, ParseFailure>
         let message = format!("the input is {} bytes; the limit is {}", bytes.len(), limits.bytes);
         return Err(ParseFailure::new(Source::default(), Problem::new(Code::TooLarge, message, None)));
     }
-    decode(bytes)
+    Source::read(bytes)
 }
 
 /// Tries the text readers, or explains why the input is unsupported.

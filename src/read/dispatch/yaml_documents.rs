@@ -14,11 +14,10 @@ use crate::providers::kubernetes::{has_only_manifests, is_stream};
 use crate::read::parsing;
 use crate::read::tools::TOOLS;
 use crate::read::tools::common::copied;
-use crate::read::tools::common::decode::{DecodedInput, decode};
 use crate::read::tools::terraform::formats::HCL;
 use crate::read::tools::terraform::{has_own_notation, lone_change};
 use crate::schema::{Confidence, Format};
-use json_diff::json::{Limits, NodeKind};
+use json_diff::json::{Limits, NodeKind, Source};
 use resource_diff::syntax::cursor::Cursor;
 use resource_diff::syntax::embedded;
 
@@ -34,16 +33,16 @@ pub fn are_yaml_documents_to_show(inputs: Vec<Vec<u8>>) -> bool {
 }
 
 fn are_documents(inputs: Vec<Vec<u8>>, searches_streams: bool) -> bool {
-    let decoded: Option<Vec<DecodedInput>> = inputs.into_iter().map(|bytes| decode(bytes).ok()).collect();
+    let decoded: Option<Vec<String>> = inputs.into_iter().map(|bytes| Source::read(bytes).ok()).collect();
     let Some(inputs) = decoded else { return false };
-    if !inputs.iter().any(|input| starts_as_yaml(&input.text)) {
+    if !inputs.iter().any(|input| starts_as_yaml(input)) {
         return false;
     }
 
     // Parse as YAML before searching for tool output: parsing rules out nearly every plan within a few lines.
     let (mut has_stream, mut are_manifests) = (false, true);
     for input in &inputs {
-        let Ok(document) = parsing::read(input.text.as_str().into(), Limits::default()) else { return false };
+        let Ok(document) = parsing::read(input.as_str().into(), Limits::default()) else { return false };
         let root = Cursor::root(&document);
         if !has_only_mappings(root) {
             return false;
@@ -70,7 +69,7 @@ fn is_mapping(value: Cursor) -> bool {
     value.is_map() && value.members().all(|(key, _)| !key.contains(" = "))
 }
 
-fn has_tool_output(input: DecodedInput) -> bool {
+fn has_tool_output(input: String) -> bool {
     let (text, _) = copied::restore(input);
     let extracted = extract_documents(text, Limits::default());
     let has_json_plan = choose(&extracted.source, &unwrap_plans(&extracted.documents)).is_some()

@@ -20,7 +20,6 @@ pub use pair::{Excerpt, ExcerptPair, InputObject, edited_source};
 pub use secrets::paths_in_partial;
 
 use super::tools::common::copied;
-use super::tools::common::decode::decode;
 use json_diff::json::{Limits, ParseFailure, Source};
 
 /// Reads one input that shows both sides of a change in part. Returns `None` if it is no such input, and an error if it is a
@@ -30,7 +29,7 @@ pub fn read_diff(bytes: Vec<u8>, limits: Limits) -> Option<Result<ExcerptPair, P
         return None;
     }
 
-    let (text, origin) = copied::restore_spaces(decode(bytes).ok()?);
+    let (text, origin) = copied::restore_spaces(Source::read(bytes).ok()?);
     let source = Source::from(text);
     source.set_origin(origin);
 

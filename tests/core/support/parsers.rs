@@ -11,11 +11,8 @@ const MEANT: [(&str, &str); 3] = [
 
 /// Both parsers produce the same value, or both fail and ours reports a position.
 pub fn agree(text: &str) {
-    // This parser skips a byte order mark, and detects UTF-16 from the first bytes.
+    // This parser skips a byte order mark.
     let theirs = serde_json::from_str::<serde_json::Value>(text.strip_prefix('\u{feff}').unwrap_or(text));
-    if text.bytes().take(2).any(|byte| byte == 0) {
-        return;
-    }
     match (read(text.as_bytes().to_vec(), Limits::default()), theirs) {
         (Ok(ours), Ok(theirs)) => assert_eq!(to_serde(&ours, ours.root()), theirs, "{text:?}"),
         (Err(ours), Err(_)) => {

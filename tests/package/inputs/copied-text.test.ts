@@ -1,9 +1,8 @@
-// Input in mixed encodings, and text that was copied from browsers, terminals and pull request comments.
+// Text that was copied from browsers, terminals and pull request comments.
 
 import { describe, expect, test } from "vitest";
 import { review } from "whyreplace";
-import { decodeText, mayBeMisdecoded } from "#package/text/decode.js";
-import { COPIES, ENCODINGS, wrapped } from "../../support/copies.js";
+import { COPIES, wrapped } from "../../support/copies.js";
 import { planFormats } from "../../support/plan-formats.js";
 import { planText, RECORDINGS } from "../../support/plan-text.js";
 import { terraformPlan } from "../../support/run-cli.js";
@@ -27,67 +26,6 @@ const errorAt = (input: string | Uint8Array) => {
   const error = review(input).diagnostics.find(({ severity }) => severity === "error");
   return [error?.code, error?.range?.start.line, error?.range?.start.column];
 };
-const renamed = (name: string) => planText("update", [`~ name = "a" -> "${name}"`]);
-
-describe("encodings", () => {
-  const [first, second] = [renamed("é 😀 ─"), `${renamed("数据库 上海")}${"─".repeat(40)}\n`];
-
-  test.each(Object.entries(ENCODINGS))("any encoding can follow %s", (_, encodeFirst) => {
-    for (const [other, encode] of Object.entries(ENCODINGS))
-      expect(outcome(Buffer.concat([encodeFirst(first), encode(second)])), other).toEqual(
-        outcome(first + second),
-      );
-  });
-
-  test.each([
-    "あいうえおかきくけこさしすせそたちつてとなにぬねのは",
-    "═".repeat(80),
-    "一".repeat(40),
-    "生产环境的订单数据库实例以及所有相关的备份和监控告警配置",
-    "ਪੰਜਾਬੀਭਾਸ਼ਾਵਿੱਚਲਿਖਿਆਗਿਆ",
-  ])("UTF-16 with %s is one encoding", (name) => {
-    for (const encoding of ["UTF-16LE with BOM", "UTF-16BE"] as const)
-      expect(outcome(ENCODINGS[encoding](`#\n${name}\n${renamed(name)}${name}`))).toEqual(
-        outcome(renamed(name)),
-      );
-  });
-
-  test("a short error after UTF-16 is read", () => {
-    const log = Buffer.concat([ENCODINGS["UTF-16LE with BOM"](first), Buffer.from("Error: bad\n")]);
-    expect(errorAt(log)).toEqual(["plan-incomplete", 9, 1]);
-  });
-
-  test("invalid bytes in a later part have a position", () => {
-    const tail = Buffer.from("Terraform will perform the following actions:\ncaf\xe9\n", "latin1");
-    expect(errorAt(Buffer.concat([ENCODINGS["UTF-16LE"](first), tail]))).toEqual(["encoding", 10, 4]);
-  });
-
-  test.each([
-    ["UTF-32", second.replace(/[ -~\n]/g, "$&\0\0\0")],
-    ["8-bit text decoded as UTF-16", Buffer.from(second).toString("utf16le")],
-  ])("%s is reported", (_, tail) => expect(errorAt(first + tail)).toEqual(["plan-unread", 9, 1]));
-
-  test("UTF-16 that a program decoded as UTF-8 is read only if nothing was lost", () => {
-    const misread = (text: string) => ENCODINGS["UTF-16LE"](text).toString();
-    expect(outcome(misread(renamed("b")))).toEqual(outcome(renamed("b")));
-    expect(outcome(misread(renamed("é"))).errors).toEqual(["encoding"]);
-  });
-
-  test("the page can tell that its own decoding is not enough", () => {
-    const isLossy = (...parts: Buffer[]) => mayBeMisdecoded(decodeText(Buffer.concat(parts)));
-    const [utf8, utf16] = [ENCODINGS["UTF-8"](second), ENCODINGS["UTF-16LE"](second)];
-    expect([isLossy(utf8), isLossy(utf16), isLossy(utf8, utf16), isLossy(utf16, utf8)]).toEqual([
-      false,
-      false,
-      true,
-      true,
-    ]);
-  });
-
-  test("zero bytes between file names are noise", () => {
-    expect(outcome(`./main.tf\0./outputs.tf\0\n${first}`)).toEqual(outcome(first));
-  });
-});
 
 describe("copies", () => {
   test.each(Object.entries(COPIES))("%s: every format is read", (_, copy) => {

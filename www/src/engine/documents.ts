@@ -129,8 +129,6 @@ function compareWithPrevious(plan: Plan, previous: Plan): Analyzed {
   return { report, sincePrevious: { summary, lines: { ...resolved, items }, isComparable } };
 }
 
-const hasByteOrderMark = ([first]: Content): boolean => first === 0xef || first === 0xfe || first === 0xff;
-
 export function withExcerpts(
   diagnostics: Diagnostic[],
   contents: Partial<Record<Input, Content>>,
@@ -140,8 +138,8 @@ export function withExcerpts(
     const { document, range, severity } = diagnostic;
     const content = contents[document];
     if (index >= MAX_EXCERPTS || severity !== "error" || !range || content === undefined) return diagnostic;
-    // Put back the byte order mark that decoding removes, because the core's offsets count it.
-    texts[document] ??= (hasByteOrderMark(content) ? "\uFEFF" : "") + textOf(content);
+    // Keep a byte order mark, because the core's offsets count it.
+    texts[document] ??= textOf(content, { ignoreBOM: true });
     return { ...diagnostic, excerpt: excerpt(texts[document], range.start) };
   });
 }

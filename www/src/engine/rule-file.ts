@@ -11,7 +11,7 @@ export interface LoadedRuleFile {
 
 /** Reads a rule file, and counts its rules for `types` or, by default, for all types. */
 export async function loadRuleFile(file: File, types?: readonly string[]): Promise<LoadedRuleFile> {
-  const { rules: content, diagnostics, isUsable } = readRuleFile(textOf(await readSource(file)));
+  const { rules: content, diagnostics, isUsable } = readRuleFile(await readSource(file));
   if (!isUsable) return { name: file.name, diagnostics, loaded: null };
   const text = textOf(content);
   const all = rulesIn(text) ?? [];

@@ -1,4 +1,5 @@
-import { decodeText, decompress, mayBeMisdecoded } from "#package/text/decode.js";
+import { decompress } from "#package/text/bytes.js";
+import { decodeLossy, decodeText } from "#package/text/encoding.js";
 import { DisplayError } from "../report/errors.js";
 
 /** Typed or pasted text, or a file that the worker reads. */
@@ -44,16 +45,20 @@ export async function readSource(source: Source, limit = MAX_BYTES): Promise<Con
   }
 }
 
-export const textOf = (content: Content): string =>
-  typeof content === "string" ? content : decodeText(content);
+/** @throws DisplayError if the file is not valid text. */
+export async function readText(source: Source, limit?: number): Promise<string> {
+  const content = await readSource(source, limit);
+  const text = typeof content === "string" ? content : decodeText(content);
+  if (text === undefined) throw new DisplayError(`Cannot read ${nameOf(source)}: invalid UTF-8 or UTF-16`);
+  return text;
+}
+
+/** Replaces invalid bytes, which the core reports when it reads the same content. */
+export const textOf = (content: Content, { ignoreBOM = false } = {}): string =>
+  typeof content === "string" ? content : decodeLossy(content, { ignoreBOM });
 
 /** Returns the text of a small file. Any other file is returned as is, for the worker to read or reject. */
 export async function editableSource(source: Source): Promise<Source> {
   if (sizeOf(source) > FIELD_LIMIT) return source;
-  try {
-    const text = textOf(await readSource(source, FIELD_LIMIT));
-    return mayBeMisdecoded(text) ? source : text;
-  } catch {
-    return source;
-  }
+  return readText(source, FIELD_LIMIT).catch(() => source);
 }

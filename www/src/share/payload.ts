@@ -2,7 +2,7 @@
 
 import type { Shared } from "whyreplace";
 import { type Inputs, inputSize, NO_RULES, settingsOf } from "../engine/inputs.js";
-import { isEmpty, readSource, type Source, textOf } from "../engine/source.js";
+import { isEmpty, readText, type Source } from "../engine/source.js";
 
 /** Larger content cannot fit in a link, so it is not even compressed. */
 export const MAX_SHARED_BYTES = 16e6;
@@ -10,7 +10,7 @@ export const MAX_SHARED_BYTES = 16e6;
 /** The documents and any settings that differ from the defaults. Undefined if they are too large or unreadable. */
 export async function sharedInputs(inputs: Inputs): Promise<Shared | undefined> {
   if (inputSize(inputs) > MAX_SHARED_BYTES) return undefined;
-  const read = async (source: Source) => textOf(await readSource(source, MAX_SHARED_BYTES));
+  const read = (source: Source) => readText(source, MAX_SHARED_BYTES);
   const { type, rules, oldIs, dialect, ...options } = settingsOf(inputs);
   try {
     if (!isEmpty(inputs.plan)) return { plan: await read(inputs.plan), ...(rules !== NO_RULES && { rules }) };

@@ -1,4 +1,4 @@
-//! Decodes input to UTF-8, handling byte order marks and the UTF-16 that Windows shells write.
+//! The validated text of an input, and the way back to it from text that was derived from it.
 
 use crate::diagnostic::{Code, Problem, Span};
 use std::cell::{OnceCell, RefCell, RefMut};
@@ -73,32 +73,6 @@ impl Origin {
     }
 }
 
-/// The byte order of UTF-16.
-#[derive(Clone, Copy, Debug)]
-pub enum ByteOrder {
-    Little,
-    Big,
-}
-
-impl ByteOrder {
-    /// Recognizes UTF-16 by its byte order mark, or by the zero byte of an initial ASCII character.
-    pub fn detect(bytes: &[u8]) -> Option<ByteOrder> {
-        match bytes {
-            [0xff, 0xfe, ..] | [1..=0xff, 0, ..] => Some(ByteOrder::Little),
-            [0xfe, 0xff, ..] | [0, 1..=0xff, ..] => Some(ByteOrder::Big),
-            _ => None,
-        }
-    }
-
-    /// Decodes one code unit.
-    pub fn unit(self, bytes: [u8; 2]) -> u16 {
-        match self {
-            ByteOrder::Little => u16::from_le_bytes(bytes),
-            ByteOrder::Big => u16::from_be_bytes(bytes),
-        }
-    }
-}
-
 /// One entry of a source map, in bytes.
 #[derive(Clone, Copy, Debug)]
 pub struct MappedOffset {
@@ -119,24 +93,12 @@ pub struct LineCursor {
 const BOM: &str = "\u{feff}";
 
 impl Source {
-    /// Decodes UTF-8 (without copying) or UTF-16 of either byte order, with or without a byte order mark.
+    /// Validates UTF-8, without copying it.
     ///
     /// # Errors
     /// Returns the valid prefix and the encoding error.
     pub fn decode(bytes: Vec<u8>) -> Result<Self, ParseFailure> {
-        let order = ByteOrder::detect(&bytes);
-        Source::decode_as(bytes, order)
-    }
-
-    /// Decodes UTF-16 with the given byte order, or UTF-8 without one.
-    ///
-    /// # Errors
-    /// Returns the valid prefix and the encoding error.
-    pub fn decode_as(bytes: Vec<u8>, order: Option<ByteOrder>) -> Result<Self, ParseFailure> {
-        match order {
-            Some(order) => decode_utf16(&bytes, order),
-            None => decode_utf8(bytes),
-        }
+        Source::read(bytes).map(Source::from)
     }
 
     /// Appends a synthetic tail to decoded text. Values in the tail have no source position.
@@ -213,13 +175,21 @@ impl Source {
         self.0.checkpoints.borrow_mut()
     }
 
-    /// Decodes bytes to an owned string.
+    /// Like [`Source::decode`], but returns the text.
     ///
     /// # Errors
     /// Returns the valid prefix and the encoding error.
     pub fn read(bytes: Vec<u8>) -> Result<String, ParseFailure> {
-        Source::decode(bytes).map(|source| {
-            Rc::try_unwrap(source.0).map_or_else(|shared| shared.whole.clone(), |text| text.whole)
+        // ASCII in UTF-16 is valid UTF-8. Refuse it here, because a syntax error would not name the cause.
+        if matches!(bytes[..], [1..=0x7f, 0, 1..=0x7f, 0, ..] | [0, 1..=0x7f, 0, 1..=0x7f, ..]) {
+            return Err(failure(String::new(), "UTF-16 without a byte order mark"));
+        }
+
+        String::from_utf8(bytes).map_err(|error| {
+            let valid = error.utf8_error().valid_up_to();
+            let mut bytes = error.into_bytes();
+            bytes.truncate(valid);
+            failure(String::from_utf8(bytes).unwrap_or_default(), "invalid UTF-8 or UTF-16")
         })
     }
 
@@ -241,37 +211,10 @@ impl From<String> for Source {
     }
 }
 
-fn decode_utf8(bytes: Vec<u8>) -> Result<Source, ParseFailure> {
-    String::from_utf8(bytes).map(Source::from).map_err(|error| {
-        let valid = error.utf8_error().valid_up_to();
-        let mut bytes = error.into_bytes();
-        bytes.truncate(valid);
-        failure(String::from_utf8(bytes).unwrap_or_default(), "invalid UTF-8")
-    })
-}
-
-fn decode_utf16(bytes: &[u8], order: ByteOrder) -> Result<Source, ParseFailure> {
-    let mut text = String::with_capacity(bytes.len() / 2);
-    let (pairs, rest) = bytes.as_chunks::<2>();
-    for character in char::decode_utf16(pairs.iter().map(|pair| order.unit(*pair))) {
-        match character {
-            Ok(character) => text.push(character),
-            Err(_) => {
-                return Err(failure(text, "invalid UTF-16: unpaired surrogate"));
-            }
-        }
-    }
-    if rest.is_empty() {
-        Ok(text.into())
-    } else {
-        Err(failure(text, "invalid UTF-16: the input ends in the middle of a character"))
-    }
-}
-
 fn failure(text: String, message: &str) -> ParseFailure {
     let end = text.len() as u32;
     let problem = Problem::new(Code::Encoding, message, Span { start: end, end })
-        .with_note("Save the file as UTF-8 or UTF-16 and try again.");
+        .with_note("Save the whole file as UTF-8 and try again.");
     ParseFailure::new(text.into(), problem)
 }
 
@@ -279,38 +222,18 @@ fn failure(text: String, message: &str) -> ParseFailure {
 mod tests {
     use super::*;
 
-    fn utf16(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
-        text.encode_utf16().flat_map(bytes).collect()
-    }
-
     #[test]
-    fn reads_every_encoding_that_shells_write() {
-        let text = "{\"a\": \"é😀\"}";
-        let with_bom = format!("\u{feff}{text}");
-        let table = [
-            ("UTF-8", text.as_bytes().to_vec(), text),
-            ("UTF-8 with mark", with_bom.as_bytes().to_vec(), &with_bom),
-            ("UTF-16LE with mark", utf16(&with_bom, u16::to_le_bytes), &with_bom),
-            ("UTF-16BE with mark", utf16(&with_bom, u16::to_be_bytes), &with_bom),
-            ("UTF-16LE", utf16(text, u16::to_le_bytes), text),
-            ("UTF-16BE", utf16(text, u16::to_be_bytes), text),
-        ];
-        for (name, bytes, expected) in table {
-            assert_eq!(Source::decode(bytes).unwrap().text(), expected, "{name}");
-        }
+    fn keeps_a_byte_order_mark() {
+        let text = "\u{feff}{\"a\": \"é😀\"}";
+        assert_eq!(Source::decode(text.into()).unwrap().text(), text);
     }
 
     #[test]
     fn names_the_place_of_damage() {
-        let table: [(&str, Vec<u8>, u32); 4] = [
-            ("UTF-8", b"[\"\xff\"]".to_vec(), 2),
-            ("cut UTF-8", b"[\"\xc3".to_vec(), 2),
-            ("UTF-16 surrogate", vec![0xff, 0xfe, b'[', 0, 0x00, 0xd8, b']', 0], 4),
-            ("UTF-16 cut", vec![0xff, 0xfe, b'[', 0, b']'], 4),
-        ];
-        for (name, bytes, at) in table {
-            let problem = Source::decode(bytes).unwrap_err().problem;
-            assert_eq!(problem.span.unwrap().start, at, "{name}");
+        let table: [(&[u8], u32); 4] = [(b"[\"\xff\"]", 2), (b"[\"\xc3", 2), (b"[\0]\0", 0), (b"\0[\0]", 0)];
+        for (bytes, at) in table {
+            let problem = Source::decode(bytes.to_vec()).unwrap_err().problem;
+            assert_eq!((problem.code, problem.span.unwrap().start), (Code::Encoding, at), "{bytes:?}");
         }
     }
 }

@@ -27,7 +27,7 @@ mod write;
 
 pub use check::plain_members;
 pub use document::{Document, Member};
-pub use encoding::{ByteOrder, MappedOffset, Origin, ParseFailure, Source};
+pub use encoding::{MappedOffset, Origin, ParseFailure, Source};
 pub(crate) use equal_groups::hash_bytes;
 pub use equal_groups::{equal_groups, has_repeated};
 pub use float::Float;

@@ -9,7 +9,7 @@ use super::tree::TreeBuilder;
 use super::{Limits, syntax_error};
 use crate::diagnostic::{Code, Problem, Span};
 
-/// Reads one JSON document (RFC 8259) from UTF-8 or UTF-16 bytes.
+/// Reads one JSON document (RFC 8259) from UTF-8 bytes.
 ///
 /// # Errors
 /// Returns the first syntax error or exceeded limit.

@@ -101,12 +101,10 @@ pub fn find(text: &[u8], needle: &[u8]) -> Option<usize> {
     }
 }
 
-/// The number of leading bytes that are ASCII and not zero.
+/// The number of leading bytes that are ASCII.
 #[inline(never)]
 pub fn ascii_prefix(text: &[u8]) -> usize {
-    // Subtracting one turns zero into 0xff, so these bytes are the ones that are then at most 0x7e.
-    let (minus_one, last) = (Lanes::of(0xff), Lanes::of(0x7e));
-    let is_ascii = |bytes: &[u8; 16]| Lanes::new(bytes).plus(minus_one).are_at_most(last);
+    let is_ascii = |bytes: &[u8; 16]| Lanes::new(bytes).are_at_most(Lanes::of(0x7f));
     let mut offset = 0;
     for block in text.as_chunks::<64>().0 {
         let part = |index: usize| is_ascii(&block.as_chunks().0[index]);
@@ -115,7 +113,7 @@ pub fn ascii_prefix(text: &[u8]) -> usize {
         }
         offset += 64;
     }
-    offset + text[offset..].iter().take_while(|byte| matches!(byte, 1..=0x7f)).count()
+    offset + text[offset..].iter().take_while(|byte| byte.is_ascii()).count()
 }
 
 /// Searches for a short substring.
@@ -139,7 +137,7 @@ mod tests {
         }
 
         #[test]
-        fn ascii_prefixes_end_at_the_first_other_byte(ascii in "[\x01-\x7f]{0,200}", rest in "([\x00é]a{0,80})?") {
+        fn ascii_prefixes_end_at_the_first_other_byte(ascii in "[\x00-\x7f]{0,200}", rest in "(éa{0,80})?") {
             prop_assert_eq!(ascii_prefix((ascii.clone() + &rest).as_bytes()), ascii.len());
         }
 

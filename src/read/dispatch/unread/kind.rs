@@ -13,7 +13,7 @@ pub enum UnreadKind {
     FailedRun,
     UnfinishedRun,
     Apply,
-    Misdecoded,
+    Garbled,
 }
 
 impl UnreadKind {
@@ -28,7 +28,7 @@ impl UnreadKind {
             UnreadKind::FailedRun => "the output of a failed run",
             UnreadKind::UnfinishedRun => "the start of an unfinished run",
             UnreadKind::Apply => "the apply log of another plan",
-            UnreadKind::Misdecoded => "text in another encoding",
+            UnreadKind::Garbled => "text in another encoding",
         };
         let message = format!("the input also contains {what}, which was not read");
         Problem::new(Code::PlanUnread, message, Span { end: span.start, ..span })

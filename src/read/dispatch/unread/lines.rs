@@ -3,8 +3,8 @@
 use super::actions::{ActionIndex, action_named};
 use super::kind::UnreadKind;
 use super::scanner::UnreadScanner;
-use crate::read::tools::common::decode::is_misdecoded;
 use crate::read::tools::common::failure::has_message;
+use crate::read::tools::common::garbled::is_garbled;
 use crate::read::tools::common::terminal::{strip_ansi, strip_damaged_ansi};
 use crate::read::tools::terraform::formats::BANNERS;
 use crate::read::tools::terraform::progress;
@@ -52,8 +52,8 @@ impl UnreadScanner<'_> {
             self.report(UnreadKind::TemplateDiff, span);
         } else if let Some(kind) = unquoted_marker(line) {
             self.report(kind, span);
-        } else if is_misdecoded(line) {
-            self.report(UnreadKind::Misdecoded, span);
+        } else if is_garbled(line) {
+            self.report(UnreadKind::Garbled, span);
         } else {
             self.plan_line(line, span);
             self.preview_line(line, span);

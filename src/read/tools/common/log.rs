@@ -1,6 +1,6 @@
 //! Recovers a tool's own output from a log: removes colors and line prefixes, and separates interleaved runs.
 
-use super::decode::is_misdecoded;
+use super::garbled::is_garbled;
 use super::terminal::{
     strip_ansi, strip_build_step, strip_damaged_ansi, strip_numbered, strip_shape, strip_timestamp,
 };
@@ -58,7 +58,7 @@ impl<'t> LogLine<'t> {
 
     /// Claims a line that can end a file, unless its `tail` may be another file that was appended without a line feed.
     pub fn claim_closing(&self, tail: &str) {
-        self.is_claimed.set(!tail.contains(['{', '[', ':', '\r']) && !is_misdecoded(tail));
+        self.is_claimed.set(!tail.contains(['{', '[', ':', '\r']) && !is_garbled(tail));
     }
 
     pub fn is_claimed(&self) -> bool {

@@ -3,10 +3,10 @@
 pub mod builder;
 pub mod cloud_build;
 pub mod copied;
-pub mod decode;
 pub mod edit;
 pub mod extract;
 pub mod failure;
+pub mod garbled;
 pub mod hidden_members;
 pub mod literal;
 pub mod log;

@@ -62,11 +62,11 @@ pub fn is_export(document: &Document) -> bool {
     deployment(Cursor::root(document)).is_some() && may_be_export(document.source().bytes())
 }
 
-/// A fast pre-check. Dropping NUL bytes makes it work for UTF-16.
+/// A fast pre-check.
 fn may_be_export(text: &[u8]) -> bool {
     const WORDS: [&[u8]; 2] = [b"\"deployment\"", b"\"checkpoint\""];
-    let head: Vec<u8> = text.iter().take(HEAD).copied().filter(|byte| *byte != 0).collect();
-    WORDS.iter().any(|word| json::find(&head, word).is_some())
+    let head = &text[..text.len().min(HEAD)];
+    WORDS.iter().any(|word| json::find(head, word).is_some())
 }
 
 /// Parses a span that holds exactly one document. Also returns the first syntax error in skipped sections.

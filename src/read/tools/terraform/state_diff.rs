@@ -19,10 +19,10 @@ const HEAD_LENGTH: usize = 4_000;
 
 type ObjectPair<'s, 'd> = [Option<&'s StateObject<'d>>; 2];
 
-/// A fast pre-check. Dropping NUL bytes makes it work for UTF-16.
+/// A fast pre-check.
 pub fn may_be_state(text: &[u8]) -> bool {
-    let head: Vec<u8> = text.iter().take(HEAD_LENGTH).copied().filter(|byte| *byte != 0).collect();
-    let has = |key: &str| json::find(&head, key.as_bytes()).is_some();
+    let head = &text[..text.len().min(HEAD_LENGTH)];
+    let has = |key: &str| json::find(head, key.as_bytes()).is_some();
     has("\"lineage\"") || (has("\"format_version\"") && !has("\"planned_values\""))
 }
 

@@ -13,19 +13,18 @@ mod line_numbers;
 mod spaces;
 mod wrapping;
 
-use super::decode::DecodedInput;
 use super::edit::{TextEdit, edited};
 use json_diff::json::{Origin, Source};
 
 /// Returns the text as the tool printed it, and the way back to the input if that differs.
-pub fn restore(input: DecodedInput) -> (String, Option<Origin>) {
-    let restored = restore_spaces(input);
+pub fn restore(text: String) -> (String, Option<Origin>) {
+    let restored = restore_spaces(text);
     apply(wrapping::edits, apply(line_numbers::edits, restored))
 }
 
 /// The same, but restores only spaces.
-pub fn restore_spaces(DecodedInput { text, is_ascii }: DecodedInput) -> (String, Option<Origin>) {
-    if is_ascii { (text, None) } else { apply(spaces::edits, (text, None)) }
+pub fn restore_spaces(text: String) -> (String, Option<Origin>) {
+    apply(spaces::edits, (text, None))
 }
 
 fn apply(

@@ -1,7 +1,7 @@
 //! Web pages and chat programs substitute no-break and other Unicode spaces to preserve indentation.
 
-use crate::read::tools::common::decode::is_misdecoded;
 use crate::read::tools::common::edit::{TextEdit, lines};
+use crate::read::tools::common::garbled::is_garbled;
 use json_diff::json;
 use std::ops::Range;
 
@@ -17,7 +17,7 @@ pub fn edits(text: &str) -> Vec<TextEdit> {
         is_heredoc &= !line.trim_start().starts_with("EOT");
         if has_substitutes(line) {
             edit_line(line, start, &mut is_json, &mut edits);
-        } else if is_plan && !is_heredoc && !is_misdecoded(line) {
+        } else if is_plan && !is_heredoc && !is_garbled(line) {
             edit_line_outside_strings(line, start, &mut edits);
         }
         is_heredoc |= line.contains("<<-EOT");
@@ -77,7 +77,7 @@ fn has_substitutes(line: &str) -> bool {
     !is_indented
         && !is_compact()
         && find_space(line).is_some_and(|first| !line[..first].contains("      "))
-        && !is_misdecoded(line)
+        && !is_garbled(line)
 }
 
 /// Plan text escapes these spaces in quoted strings, so they are substitutes there too. JSON does not, so its strings are kept.

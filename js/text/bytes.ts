@@ -1,4 +1,4 @@
-// Turns files into bytes and text, for the CLI and the page.
+// Reads and decompresses files, for the CLI and the page.
 
 /** An unusable file. The message completes "FILE: …". */
 export class DecodeError extends Error {}
@@ -57,15 +57,3 @@ async function* inflate(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
     throw new DecodeError("the gzip data is truncated or corrupt");
   }
 }
-
-/** Decodes UTF-8 or UTF-16 for display. Without a byte order mark, the zero byte of an initial ASCII character identifies UTF-16. */
-export function decodeText(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  if ((first === 0xfe && second === 0xff) || first === 0) return new TextDecoder("utf-16be").decode(bytes);
-  if ((first === 0xff && second === 0xfe) || second === 0) return new TextDecoder("utf-16le").decode(bytes);
-  return new TextDecoder().decode(bytes);
-}
-
-/** Whether `decodeText` may have met invalid bytes or a second encoding. Pairs of ASCII characters decode to CJK characters. */
-export const mayBeMisdecoded = (text: string): boolean =>
-  /[\0\uFFFD]|[\u0900-\u7E7E]{12}/.test(text.replaceAll("─", "-"));
