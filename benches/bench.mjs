@@ -1,6 +1,6 @@
-// `npm run bench`: from two texts to what differs, whyreplace beside JSON.parse of both and beside other differs, in one process and
+// `npm run bench -- peers`: from two texts to what differs, whyreplace beside JSON.parse of both and beside other differs, in one process and
 // in turn. It prints a table. Beside each ratio stands the goal, where there is one, and
-// whether it is missed. `npm run bench -- WORDS` measures only the rows that have these words.
+// whether it is missed. `npm run bench -- peers WORDS` measures only the rows that have these words.
 // `--against DIR` times each row with this build and with the one in DIR instead, and prints the ratio.
 //
 // Before a row is timed, whyreplace must say of its documents what the row says; of two documents the other differs must agree.
@@ -178,7 +178,7 @@ function documents({ compare }, size, scenario) {
   return { inputs: [[old, now]], ours: WHYREPLACE, expected: answer, others: OTHERS, checkOthers };
 }
 
-/** One text of 10 to 15 MB. `npm run bench:plan` has the time for everything in it. */
+/** One text of 10 to 15 MB. `npm run bench -- plan` has the time for everything in it. */
 function plan({ count, make }) {
   const replaced = ({ resources }) => [
     resources.length,

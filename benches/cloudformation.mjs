@@ -1,5 +1,5 @@
 // @ts-check
-// `npm run bench:cloudformation`: two templates of 500 resources, against the library behind `cdk diff`.
+// `npm run bench -- cloudformation`: two templates of 500 resources, against the library behind `cdk diff`.
 // Both tools start from JSON text and list each changed resource with its action and the properties that force replacement.
 
 import assert from "node:assert/strict";

@@ -1,5 +1,5 @@
 // @ts-check
-// Inputs of `npm run bench:growth` in which every resource could be compared with every other.
+// Inputs of `npm run bench -- growth` in which every resource could be compared with every other.
 
 import { reviewTemplateStacks } from "../dist/js/api/cloudformation.js";
 import { schemas } from "../dist/js/generated/cloudformation-schemas.js";

@@ -1,5 +1,5 @@
-// `npm run bench:growth`: how CPU time grows with the number of elements. An exponent of 1 is linear.
-// `npm run bench:growth -- --plans` leaves out the pairs.
+// `npm run bench -- growth`: how CPU time grows with the number of elements. An exponent of 1 is linear.
+// `npm run bench -- growth --plans` leaves out the pairs.
 
 import assert from "node:assert/strict";
 import { compare, init, review, toText } from "../dist/package/index.js";

@@ -1,4 +1,4 @@
-// `npm run bench:page`: how long a person waits for the built page, and its longest task on the main thread.
+// `npm run bench -- page`: how long a person waits for the built page, and its longest task on the main thread.
 //
 // A pair is typed, as a change of one character: from the key to the verdict, less the wait for the next key. A plan is
 // chosen as a file: from the choice to the list of its resources. Medians of some rounds, each in a new tab.

@@ -1,5 +1,5 @@
 // @ts-check
-// Compares this build with another one: `npm run bench -- --against DIR`.
+// Compares this build with another one: `npm run bench -- peers --against DIR`.
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";

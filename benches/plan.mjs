@@ -1,7 +1,7 @@
-// `npm run bench:plan`: whole plans beside one JSON.parse of their text, in one process and in turn.
-// `npm run bench:plan -- --memory` adds the peak memory of each, each in a process of its own.
+// `npm run bench -- plan`: whole plans beside one JSON.parse of their text, in one process and in turn.
+// `npm run bench -- plan --memory` adds the peak memory of each, each in a process of its own.
 //
-// A file in place of a name (`npm run bench:plan -- FILE...`) measures that plan.
+// A file in place of a name (`npm run bench -- plan FILE...`) measures that plan.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-// `npm run bench:rules`: what a rule set of 5,000 patterns costs on a pair of 10 MB, beside no rules at all.
+// `npm run bench -- rules`: what a rule set of 5,000 patterns costs on a pair of 10 MB, beside no rules at all.
 //
 // Before a row is timed, the rules must be in force: they make every update a replacement.
 

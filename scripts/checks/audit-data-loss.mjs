@@ -107,7 +107,7 @@ function printCoverage(classes) {
 
 /** @param {string[]} files */
 function main(files) {
-  if (files.length === 0) throw new Error("usage: npm run audit:data-loss -- SCHEMA_JSON...");
+  if (files.length === 0) throw new Error("usage: npm run check -- data-loss SCHEMA_JSON...");
   const schemas = new Map(files.flatMap((file) => [...parseSchemas(readFileSync(file, "utf8"))]));
   const classes = classify([...schemas.keys()]);
   printCoverage(classes);

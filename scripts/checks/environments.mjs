@@ -1,4 +1,4 @@
-// `npm run test:environments [NAME...]`: the packed package where its users have it: under other runtimes, compilers, bundlers and
+// `npm run check -- environments [NAME...]`: the packed package where its users have it: under other runtimes, compilers, bundlers and
 // frameworks. Each row installs what it needs from the registry into a folder of its own, so this takes minutes and a network.
 
 import { spawn, spawnSync } from "node:child_process";

@@ -1,4 +1,4 @@
-// `npm run fuzz -- TARGET [seconds]` looks for inputs that break a law: fuzz/src/lib.rs says which. It needs a C++ compiler, and the
+// `npm run check -- fuzz TARGET [seconds]` looks for inputs that break a law: fuzz/src/lib.rs says which. It needs a C++ compiler, and the
 // stable Rust that builds all else. What it finds it keeps in target/fuzz/, and goes on from there the next time.
 //
 // Further arguments are libFuzzer's: the name of a file runs that file alone.
@@ -89,7 +89,7 @@ await runAsScript(import.meta.url, ([target, seconds = "60", ...more]) => {
   // About as many pairs as are run in both languages in a second.
   if (target === "normalizers") return fuzzNormalizers(Number(seconds) * 100);
   if (!Object.hasOwn(SEEDS, target)) {
-    throw new Error(`usage: npm run fuzz -- ${Object.keys(SEEDS).join("|")}|normalizers [seconds]`);
+    throw new Error(`usage: npm run check -- fuzz ${Object.keys(SEEDS).join("|")}|normalizers [seconds]`);
   }
   const program = build();
   const [found, seeds, findings] = ["corpus", "seeds", "findings"].map((name) => join(folder, name, target));

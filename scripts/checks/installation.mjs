@@ -1,5 +1,5 @@
 // @ts-check
-// The rows of `npm run test:environments` that install the committed HEAD from source. Each compiles the core from scratch.
+// The rows of `npm run check -- environments` that install the committed HEAD from source. Each compiles the core from scratch.
 
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";

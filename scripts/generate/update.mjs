@@ -1,5 +1,5 @@
 // @ts-check
-// `npm run update`: regenerates the files that derive from the core, and all snapshots. The fixtures of tests/compat stay as they are.
+// `npm run update`: regenerates the files that derive from the core, and all snapshots. The fixtures of tests/stored stay as they are.
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,5 +1,5 @@
 // @ts-check
-// `npm run test:cdk`: changes each forcing path of 200 seeded types, formats the difference with the CDK's library, and checks that
+// `npm run check -- cdk`: changes each forcing path of 200 seeded types, formats the difference with the CDK's library, and checks that
 // the text passes no gate that the two templates fail. It also counts the harmless updates that the text does not pass.
 // `--record` updates the sample that `npm test` replays.
 

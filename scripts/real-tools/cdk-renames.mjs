@@ -1,5 +1,5 @@
 // @ts-check
-// `npm run test:cdk`: renames and moves real CDK constructs, applies the suggested fix, and checks that nothing is destroyed.
+// `npm run check -- cdk`: renames and moves real CDK constructs, applies the suggested fix, and checks that nothing is destroyed.
 
 import assert from "node:assert/strict";
 import { rmSync } from "node:fs";

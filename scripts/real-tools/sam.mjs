@@ -1,5 +1,5 @@
 // @ts-check
-// `npm run test:sam`: compares predictions for SAM templates with the output of AWS's translator. A resource must
+// `npm run check -- sam`: compares predictions for SAM templates with the output of AWS's translator. A resource must
 // inherit the same `Globals`, and may be replaced exactly if its expansion loses a resource.
 
 import assert from "node:assert/strict";

@@ -1,4 +1,4 @@
-//! Reading the whole report of a corrupted plan never panics and never returns an empty result. `npm run fuzz -- plans` tries more
+//! Reading the whole report of a corrupted plan never panics and never returns an empty result. `npm run check -- fuzz plans` tries more
 //! inputs.
 
 use crate::core_tests::support::broken::{Dice, broken};

@@ -1,4 +1,4 @@
-//! The parts of a report on two templates are consistent. `npm run fuzz -- cloudformation` tries more inputs.
+//! The parts of a report on two templates are consistent. `npm run check -- fuzz cloudformation` tries more inputs.
 
 use crate::core_tests::support::whole_report::fault;
 use whyreplace::schema::Options;

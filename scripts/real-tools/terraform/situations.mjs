@@ -1,4 +1,4 @@
-// Terraform as the judge: `npm run test:terraform`, by hand.
+// Terraform as the judge: `npm run check -- terraform`, by hand.
 //
 // Each situation is planned, the package says what will happen and what can be done about it, the plan is applied in a copy, and the first
 // step is taken in the configuration and planned again. So three things are counted: whether what was said happened, whether the step
