@@ -1,5 +1,6 @@
 // @ts-check
-// `fetch` with support for HTTP_PROXY, HTTPS_PROXY and NO_PROXY, which Node's own ignores.
+// `fetch` with support for HTTP_PROXY, HTTPS_PROXY and NO_PROXY. Node's own `fetch` honors them only from 22.21 on,
+// and the Action runs from its checkout, with the runner's Node and no installed packages.
 
 import { once } from "node:events";
 import * as http from "node:http";
