@@ -1,4 +1,4 @@
-// Predicates over `resource.impact`, which the core computes, and a fallback for reports without one.
+// Predicates over `resource.impact`, which the core computes for a plan.
 
 import type { Impact, Stake } from "../generated/types.js";
 import { hasNoCloudObject, isRoutine } from "./actions.js";
@@ -43,30 +43,18 @@ export const deletesData = ({ impact, atStake }: Resource): boolean =>
   impact.dataLoss === "yes" ||
   (impact.dataLoss === "possible" && atStake?.holdsData === "surely" && atStake.ending === "deleted");
 
-/** Returns a conservative impact for a resource that the core did not assess: without `atStake`, its type counts as unknown. */
+/** Returns a conservative impact for a resource that the core did not assess. Its type counts as unknown. */
 export function assumedImpact({
   happens,
   verdict,
   deferred,
-  atStake,
-}: Pick<Resource, "happens" | "verdict" | "deferred" | "atStake">): Impact {
+}: Pick<Resource, "happens" | "verdict" | "deferred">): Impact {
   const { action } = happens ?? verdict;
   const destroys = (action === "replace" || action === "delete") && !happens?.reasons.includes("forget");
   const timing = deferred ? "deferred" : "now";
-  const destruction = destroys ? timing : "never";
-  if (!atStake) {
-    return {
-      destruction,
-      dataLoss: destroys || action === "update" ? "possible" : "no",
-      unknownType: destroys,
-    };
-  }
-
-  // Do not count a safeguard as safe, because earlier releases trusted some that providers override. Only a
-  // resource that is kept, or that holds no data, loses none.
-  const isSafe = atStake.holdsData === "no" || atStake.ending === "kept";
-  if (isSafe) return { destruction, dataLoss: "no", unknownType: false };
-
-  const isCertain = atStake.holdsData === "surely" && atStake.ending === "deleted";
-  return { destruction, dataLoss: isCertain ? "yes" : "possible", unknownType: false };
+  return {
+    destruction: destroys ? timing : "never",
+    dataLoss: destroys || action === "update" ? "possible" : "no",
+    unknownType: destroys,
+  };
 }

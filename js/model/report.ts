@@ -63,14 +63,11 @@ export interface Resource extends ResourceFields, Readonly<PlanFields> {
   readonly affects: Affects;
   /** Lists and maps whose findings share one cause, such as reordering. */
   readonly groups: Group[];
-  /**
-   * The whole diff, including the rows that reports hide, such as the `computed` ones. Absent from reports
-   * that were saved before 0.6.0 or shared without values.
-   */
-  readonly rows?: DiffRow[];
-  /** Rule and fact coverage of the keys that differ. Absent in plans, and in reports from earlier releases. */
+  /** The whole diff, including the rows that reports hide, such as the `computed` ones. */
+  readonly rows: DiffRow[];
+  /** Rule and fact coverage of the keys that differ. Absent in plans, and in links without values. */
   readonly coverage?: Coverage;
-  /** The verdict on two documents as reports show it, with its reasons and a fix. Absent where `coverage` is, and in reports from 0.3.0. */
+  /** The verdict on two documents as reports show it, with its reasons and a fix. Absent in plans. */
   readonly conclusion?: Conclusion;
 }
 
@@ -104,6 +101,8 @@ export type ComparedResource = Omit<Resource, PlaceInPlan>;
 export interface PlainComparison extends ComparedResource {
   /** The report schema version, currently 1. */
   readonly schema: number;
+  /** The release of whyreplace that made the report. Absent if that was 0.21.0 or earlier. */
+  readonly version?: string;
   /** `"refused"` if a document cannot be read. The verdict is then inconclusive; see `diagnostics`. */
   readonly format: "pair" | "refused";
   /** Whether both documents are byte-for-byte identical. */
@@ -137,6 +136,8 @@ export interface PlanCause extends PlanCauseFields {
 export interface PlainPlan {
   /** The report schema version, currently 1. */
   readonly schema: number;
+  /** The release of whyreplace that made the report. Absent if that was 0.21.0 or earlier. */
+  readonly version?: string;
   /** The input format, or `"refused"` if the input is not a supported plan; see `diagnostics`. */
   readonly format: Exclude<Format, "pair">;
   readonly summary: Summary;

@@ -57,7 +57,6 @@ function resourceOf(comparison: PlainComparison): Resource {
       happens: comparison.happens,
       verdict: comparison.verdict,
       deferred: null,
-      atStake: null,
     }),
     atStake: null,
     fixes: [],

@@ -2,22 +2,11 @@
 
 import type { AttributeValue, DiffRow } from "../generated/types.js";
 import { happensTo } from "./actions.js";
-import { type Difference, diagnosisOf, differenceOf, differencesIn } from "./differences.js";
+import type { Difference } from "./differences.js";
 import { lacksValues } from "./labels.js";
 import type { Resource } from "./report.js";
 
-const derivedRows = /* @__PURE__ */ new WeakMap<object, DiffRow[]>();
-
-/** A report without rows, such as one that an earlier release saved, has one for each difference. */
-export function rowsOf(resource: Pick<Resource, "rows" | "findings" | "groups">): DiffRow[] {
-  if (resource.rows !== undefined) return resource.rows;
-
-  // A large group has no values of its own, so each of its findings gets a row instead.
-  const split = (each: Difference) => (each.group?.old === null ? each.findings.map(differenceOf) : each);
-  const rows = derivedRows.get(resource) ?? differencesIn(resource).flatMap(split).map(rowOf);
-  derivedRows.set(resource, rows);
-  return rows;
-}
+export const rowsOf = ({ rows }: Pick<Resource, "rows">): DiffRow[] => rows;
 
 /** Whether a resource is read with other inputs than last time, as when a stack reference names another stack. */
 export function isEditedRead(resource: Resource): boolean {
@@ -31,30 +20,6 @@ export function isValuelessReplacement(resource: Resource): boolean {
 
   const rows = rowsOf(resource);
   return rows.length > 0 && rows.every(lacksValues);
-}
-
-function rowOf(difference: Difference): DiffRow {
-  const { path, forcesReplace, finding, group } = difference;
-  const { cause, reallyChanges, evidence, suggestion, old, new: now } = finding ?? group;
-
-  // If one side stores only a hash of the other, the value is probably a secret, so omit the text of both.
-  const isHashed = [...(suggestion?.rule ?? []), finding?.settledBy?.text].some((rule) =>
-    rule?.includes("hash-of"),
-  );
-  return {
-    label: path,
-    path,
-    findings: difference.findings.map(({ id }) => id),
-    kind: diagnosisOf(difference).kind,
-    old: old && isHashed ? { ...old, text: null } : old,
-    new: now && isHashed ? { ...now, text: null } : now,
-    class: difference.class,
-    cause,
-    reallyChanges,
-    evidence,
-    forcesReplace,
-    computed: finding?.consequence === true,
-  };
 }
 
 /** Compares the values of a destroyed resource and its successor by path, for a report without `successorRows`. */

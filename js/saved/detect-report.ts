@@ -9,7 +9,7 @@ export const HEAD_BYTES = 1024;
 const FIRST_KEY = /^\s*\{\s*"(\w+)"/;
 /** Every release starts a report like this, which identifies even a truncated one. */
 const SIGNATURE =
-  /^\s*\{\s*"schema"\s*:\s*[^,\s]+\s*,\s*"(?:obstacle"|format"\s*:\s*"[\w-]+"\s*,\s*"(?:identical"|summary"\s*:\s*\{\s*"resources"))/;
+  /^\s*\{\s*"schema"\s*:\s*[^,\s]+\s*,\s*"(?:version"\s*:\s*"[^"]+"\s*,\s*")?(?:obstacle"|format"\s*:\s*"[\w-]+"\s*,\s*"(?:identical"|summary"\s*:\s*\{\s*"resources"))/;
 
 /** A code fence, comments, or the CLI's messages after `2>&1`. */
 const PREAMBLE = /^(?:\s*(?:```|\/\/|#|whyreplace: ).*\r?\n)+/;

@@ -11,7 +11,7 @@ import type {
 import { causesOf, isUnaligned, isUncomparable } from "../model/conclusion.js";
 import { type Difference, diagnosisOf, differencesOf, listedIn } from "../model/differences.js";
 import type { ComparedResource } from "../model/report.js";
-import { rowsByDifference, rowsOf } from "../model/rows.js";
+import { rowsByDifference } from "../model/rows.js";
 
 /** The conclusion and coverage of two documents, with their keys classified. */
 interface KeyFacts {
@@ -24,7 +24,7 @@ const definite = (verdict: PredictedVerdict): RowEffect => ({ verdict, certainty
 const possible = (verdict: PredictedVerdict): RowEffect => ({ verdict, certainty: "possible" });
 
 export function rowsWithEffects(resource: ComparedResource, conclusion: Conclusion): DiffRow[] {
-  const rows = rowsOf(resource);
+  const { rows } = resource;
   const hasVerdict =
     !isUnaligned(conclusion) && ["no-op", "update", "replace"].includes(conclusion.expected.action);
   if (!hasVerdict || rows.some(({ effect }) => effect !== undefined)) return rows;

@@ -11,9 +11,9 @@ import { groupBy } from "../text/collections.js";
 const MIGRATE = "Migrate the data first.";
 
 export const upgradeFixes = (resource: Resource, stored: readonly Fix[]): Fix[] =>
-  withPrimary(resource, stored).map((fix) =>
-    fix.recurring || fix.kind === "move" ? { ...fix, notable: true } : fix,
-  );
+  withPrimary(resource, stored)
+    .map(withIntroduction)
+    .map((fix) => (fix.recurring || fix.kind === "move" ? { ...fix, notable: true } : fix));
 
 function withPrimary(resource: Resource, stored: readonly Fix[]): Fix[] {
   if (stored.length > 0 && stored.every(({ primary }) => primary !== undefined)) return [...stored];
@@ -78,6 +78,8 @@ export function withoutSupersededFixes({ resources, causes }: PlainPlan): Resour
   });
 }
 
-/** The text before the steps of a procedure. Releases before 0.6.0 store it only as the start of `text`. */
-export const introductionOf = ({ introduction, text, steps = [] }: Fix): string =>
-  introduction ?? text.replace(steps.join(" "), "").trimEnd();
+/** Releases before 0.6.0 store the text before the steps only as the start of `text`. */
+export function withIntroduction(fix: Fix): Fix {
+  if (fix.introduction !== undefined || !Array.isArray(fix.steps)) return fix;
+  return { ...fix, introduction: String(fix.text).replace(fix.steps.join(" "), "").trimEnd() };
+}

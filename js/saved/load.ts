@@ -1,23 +1,59 @@
 // Completes a stored report for display, so that no view needs to know which release wrote it.
 
 import { isLive } from "../bridge/source.js";
+import type { Finding, Group, Suggestion } from "../generated/types.js";
 import { recordBuckets } from "../model/buckets.js";
-import type { ComparedResource, PlainReport } from "../model/report.js";
+import type { ComparedPlans } from "../model/compared-plans.js";
+import type { ComparedResource, PlainReport, Resource } from "../model/report.js";
 import { isPlan } from "../model/resources.js";
 import { addDisplayNames } from "../model/stacks.js";
+import { rootCauses } from "./causes.js";
 import { derivedConclusion } from "./conclusion.js";
 import { rowsWithEffects } from "./effects.js";
-import { migrateReport } from "./migrate.js";
+import { withStandingRisks } from "./latest-values.js";
+import { checkSchema, migrateReport, migrateResource } from "./migrate.js";
 import { withClassifications } from "./templates.js";
 
+/** @throws InvalidReport for a malformed report, RangeError for a newer schema. */
 export const loadReport = (stored: unknown): PlainReport => completeReport(migrateReport(stored));
+
+/** Loads one resource that was stored apart from its plan. */
+export const loadResource = (stored: Resource): Resource =>
+  isLive(stored) ? stored : migrateResource(stored);
+
+export function loadComparedPlans(stored: ComparedPlans): ComparedPlans {
+  checkSchema(stored);
+  const losses = stored.losses.map((loss) => ({
+    ...loss,
+    old: loss.old && loadResource(loss.old),
+    new: loss.new && loadResource(loss.new),
+  }));
+  const newChanges = stored.newChanges.map(loadResource);
+  const causes = stored.causes ?? rootCauses([...losses.flatMap((loss) => loss.new ?? []), ...newChanges]);
+  return { ...stored, losses, newChanges, causes };
+}
+
+type StoredOutcome = Pick<Resource, "happens" | "verdict">;
+
+/** The first 0.1.0 calls `happens` `stated`. */
+export const loadOutcome = (stored: StoredOutcome): StoredOutcome => ({
+  verdict: stored.verdict,
+  happens: stored.happens ?? Reflect.get(stored, "stated"),
+});
+
+/** The first 0.1.0 calls a suggestion `proposal`. */
+export const loadSuggestion = (stored: Finding | Group): Suggestion | null =>
+  stored.suggestion ?? Reflect.get(stored, "proposal") ?? null;
 
 /** Adds to a migrated report what its release did not store. */
 export function completeReport(migrated: PlainReport): PlainReport {
   const report = withConclusions(migrated);
   if (!isPlan(report) || isLive(report)) return report;
 
-  const plan = withClassifications(report);
+  const plan =
+    report.version === undefined
+      ? withStandingRisks(withClassifications(report))
+      : withClassifications(report);
   addDisplayNames(plan);
   recordBuckets(plan.resources);
   return plan;

@@ -84,6 +84,7 @@ const TYPES: Record<string, string | Record<string, string>> = {
   PlanCause: { ...SHAPES.PlanCauseFields, fixes: "Array<Fix>" } satisfies FieldTypes<PlanCause>,
   Comparison: {
     schema: "number",
+    version: "string | undefined",
     format: "Format",
     identical: "boolean",
     spellings: "Array<ValueChange> | undefined",
@@ -94,6 +95,7 @@ const TYPES: Record<string, string | Record<string, string>> = {
   ComparedObject: { name: "string", report: "Comparison" } satisfies FieldTypes<ComparedObject>,
   Plan: {
     schema: "number",
+    version: "string | undefined",
     format: "Format",
     summary: "Summary",
     stacks: "Array<Stack>",

@@ -5,7 +5,7 @@ import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { runCliIn, runCliWith } from "../support/run-cli.js";
 
-const FIXTURES = "tests/compat/fixtures";
+const FIXTURES = "tests/stored/fixtures";
 const RELEASED = readdirSync(FIXTURES, { recursive: true, encoding: "utf8" })
   .filter((name) => name.endsWith("-report.json"))
   .map((name) => `${FIXTURES}/${name}`);

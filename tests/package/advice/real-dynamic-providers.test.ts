@@ -1,4 +1,4 @@
-// Previews of dynamic resources that `npm run test:pulumi` recorded. It also followed this advice, and previewed again.
+// Previews of dynamic resources that `npm run check -- pulumi` recorded. It also followed this advice, and previewed again.
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

@@ -677,6 +677,7 @@ describe("reports", () => {
     expect(structuredClone(report)).toEqual(data);
     expect(Object.keys(data)).toEqual([
       "schema",
+      "version",
       "format",
       "identical",
       "type",
@@ -899,4 +900,14 @@ describe("the text of a rule set", () => {
     );
     expect(mergeRules("no rules", others)).toBe("no rules");
   });
+});
+
+test("excludedFromUpdate withholds a key", () => {
+  const { updateBody } = whyreplace.compare({ a: 1, b: 1 }, { a: 2, b: 2 }, { excludedFromUpdate: ["b"] });
+  expect(updateBody).toMatchObject({ set: ["a"], withheld: ["b"] });
+});
+
+test("threeWayPolicy is accepted beside remote", () => {
+  const options = { remote: { a: 1 }, threeWayPolicy: "earlier" } as const;
+  expect(whyreplace.compare({ a: 1 }, { a: 2 }, options).verdict.action).toBe("update");
 });

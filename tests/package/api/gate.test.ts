@@ -62,7 +62,7 @@ test("a saved or disposed report is undecided", () => {
 test.each([
   ["plan", () => review(PLAN).toJSON()],
   ["comparison", () => compare({ a: 1 }, { a: 2 }).toJSON()],
-  ["plan of 0.2.0", () => JSON.parse(readFileSync("tests/compat/fixtures/0.2.0/text-report.json", "utf8"))],
+  ["plan of 0.2.0", () => JSON.parse(readFileSync("tests/stored/fixtures/0.2.0/text-report.json", "utf8"))],
 ])("every renderer prints the undecided gate of a saved %s, without its patterns", (_, save) => {
   const saved = save();
   const outcome = gate(saved, { ...DESTROY, only: ["unredacted"], except: ["unredacted"] });

@@ -1,4 +1,4 @@
-// The packed package under the export conditions of the documented bundlers. `npm run test:environments` runs the bundlers themselves.
+// The packed package under the export conditions of the documented bundlers. `npm run check -- environments` runs the bundlers themselves.
 /** @module-tag smoke */
 
 import { execFileSync } from "node:child_process";

@@ -1,4 +1,4 @@
-// Two versions of one written manifest. `npm run test:kubernetes` confirms the answers in `UPGRADES`.
+// Two versions of one written manifest. `npm run check -- kubernetes` confirms the answers in `UPGRADES`.
 
 import { expect, test } from "vitest";
 import { compare, gate } from "whyreplace";

@@ -157,7 +157,7 @@ function mutatedPairs(count: number): Pair[] {
 }
 
 const EXAMPLES = examples();
-/** `npm run fuzz -- normalizers` wants more. */
+/** `npm run check -- fuzz normalizers` wants more. */
 const { PAIRS = scaled(1000) } = process.env;
 const OLD_IS: OldIs[] = ["inputs", "state"];
 const MUTATED = OLD_IS.map((oldIs) =>

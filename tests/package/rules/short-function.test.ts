@@ -84,7 +84,7 @@ describe.each(["python", "typescript"] as const)("in %s", (language) => {
     news,
   });
 
-  // `npm run test:pulumi` runs this snapshot under Pulumi.
+  // `npm run check -- pulumi` runs this snapshot under Pulumi.
   test("it has only the helpers that it needs", async () => {
     const source = sourceFor(
       language,

@@ -66,7 +66,7 @@ export function withoutRanges(report: PlainReport): PlainReport {
         remote: shown(finding.remote),
       })),
       groups: resource.groups.map(withoutRange),
-      ...(resource.rows && { rows: resource.rows.map(withoutRange) }),
+      rows: resource.rows.map(withoutRange),
     }),
   );
   if (isPlan(reduced)) return reduced;
@@ -134,14 +134,16 @@ function mapResources(
   compared: (resource: ComparedResource) => ComparedResource,
 ): PlainReport {
   const diagnostics = report.diagnostics.map((diagnostic) => ({ ...diagnostic, range: null }));
+  const release = report.version && { version: report.version };
   if (!isPlan(report)) {
     const { schema, format, identical } = report;
-    return { ...compared(report), schema, format, identical, diagnostics };
+    return { ...compared(report), schema, ...release, format, identical, diagnostics };
   }
   const { schema, format, summary, stacks, causes } = report;
   const reduced = (resource: Resource): Resource => ({ ...place(resource), ...compared(resource) });
   return {
     schema,
+    ...release,
     format,
     summary,
     stacks,
@@ -271,6 +273,7 @@ function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan
   };
 }
 
+/** Leaves out the rows, which are derived from the findings when the link is opened. */
 function bareResource(resource: ComparedResource, names: Names): ComparedResource {
   const { type, happens, plain, verdict, suggested, reallyChanges, counts, updateBody } = resource;
   const path = (path: string) => names.path(path);
@@ -293,7 +296,7 @@ function bareResource(resource: ComparedResource, names: Names): ComparedResourc
       unset: updateBody.unset.map(path),
       withheld: updateBody.withheld.map(path),
     },
-  };
+  } as ComparedResource;
 }
 
 function bareConclusion(conclusion: Conclusion, path: (path: string) => string): Conclusion {

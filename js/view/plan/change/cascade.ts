@@ -141,7 +141,7 @@ export const isDeep = ({ nodes }: CascadeView): boolean =>
 const totalsOf = (resources: readonly Resource[]): string[] =>
   actionTotals(resources).map(({ text }) => text);
 
-/** Reports from earlier releases have no parents, so their dependents are attached to the root. */
+/** A dependent without a parent in the group is attached to the root. */
 function parentsIn(
   { roots, lookup }: ChangeGroup,
   members: ReadonlySet<Resource>,

@@ -66,7 +66,7 @@ const INPUT_NOTES: readonly Diagnostic["code"][] = [
   "plan-around",
 ];
 
-/** Whether a note says what the rows of declarations show. An older saved report has only the note. */
+/** Whether a note says what the rows of declarations show. */
 function repeatsDeclarations({ code, notes }: Diagnostic, { format, declarations }: PlainPlan): boolean {
   if (declarations === undefined || code !== "prediction-cause") return false;
 
