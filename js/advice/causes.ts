@@ -3,7 +3,7 @@
 import type { EditSource, PlanCauseKind, Situation } from "../generated/types.js";
 import { HCL, valueIn } from "../text/literals.js";
 import { code, codeList, sentences } from "../text/phrases.js";
-import { joined } from "../text/strings.js";
+import { capitalize, joined } from "../text/strings.js";
 import type { Templates, Wording } from "./template.js";
 import { clause } from "./values.js";
 
@@ -67,6 +67,16 @@ export const CAUSES = {
     text: `Change ${code(now)} back to ${code(old)}.`,
   }),
   ModuleRemoved: ({ module }) => ({ text: `Restore ${code(module)} in the configuration.` }),
+  InstancesRemoved: ({ sources, defaulted }) => {
+    const undo = `undo the change to ${sources.map(nameOf).join(" or ")}`;
+    if (defaulted.length === 0) return { text: `${capitalize(undo)}.` };
+
+    const values = defaulted.length === 1 ? "has its default value" : "have their default values";
+    return {
+      reading: `${codeList(defaulted)} ${values}.`,
+      text: `Plan again with the \`-var-file\` or \`-var\` that you last applied, or ${undo}.`,
+    };
+  },
   SourceChanged: (situation) =>
     situation.mayBeUnchanged
       ? ifChanged(situation.sources, undoClause(situation), situation.hasLocalInput)

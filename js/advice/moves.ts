@@ -16,6 +16,8 @@ const DOUBTS: Record<MoveDoubt, string> = {
   "may-replace": "",
   "parent-in-doubt": "This helps only if the resource that it depends on is moved too.",
   "destroys-other": "",
+  "unlisted-members":
+    "The input omits unchanged resources, which move too: check that none depends on the index.",
   "masked-values": "Some values are masked, so they may differ.",
   "already-moved": "A `moved` block already applies to this object: correct that block instead.",
   "target-exists": "The new address is still in the state: remove it from there first.",
@@ -41,6 +43,7 @@ const sourceDeclaredText = (cli: string): string =>
 export const MOVES = {
   Renamed: (situation, { tool, target, grade }) => {
     const { moves, own, component, hasOtherComponents, mayCrossProviders, outcome } = situation;
+    const warnsOfRotation = situation.mayCancelRotation && outcome.doubt === null;
     const [move] = own;
     const objects = moves.length === 1 && outcome.avoids <= 1 ? "object" : "objects";
     const isStated = grade === "certain" || outcome.doubt !== null || move === undefined;
@@ -59,7 +62,11 @@ export const MOVES = {
         hasOtherComponents && "The other renamed components need their own aliases.",
       ),
       more: outcome.isSourceDeclared && sourceDeclaredText(target.cli),
-      cost: sentences(grade !== "certain" && UNRELATED, mayCrossProviders && OTHER_PROVIDER),
+      cost: sentences(
+        grade !== "certain" && UNRELATED,
+        warnsOfRotation && DOUBTS.rotation,
+        mayCrossProviders && OTHER_PROVIDER,
+      ),
       snippets: declare?.(target, component ? [component] : moves),
     });
   },
@@ -86,7 +93,7 @@ export const MOVES = {
       ),
       cost: sentences(
         "The commands change the state immediately.",
-        target.address.endsWith('"]')
+        (moves.at(-1)?.to ?? target.address).endsWith('"]')
           ? "Keys without an index prevent such shifts."
           : "Using `for_each` instead of `count` prevents such shifts.",
       ),

@@ -53,6 +53,13 @@ export const hasAssumedIndex = (properties: readonly FixedProperty[]): boolean =
 export const unsetReading = (names: string): string =>
   `Unless you removed ${names}, the service or the provider set the value in state.`;
 
+function unknownRemedy({ isOnlyChange, canTarget }: UnknownValue): string {
+  if (isOnlyChange) return "Use a value that is known during planning.";
+  return canTarget
+    ? "Deploy the source of the value first, to see whether it really changes."
+    : AVOID_UNKNOWN;
+}
+
 /** `ignorable` has the paths that may be ignored if the provider computes the value. */
 export function unknownWording(
   { properties, ignorable }: Pick<Edit, "properties" | "ignorable">,
@@ -61,9 +68,7 @@ export function unknownWording(
 ): Prose {
   const prose = tool.unknownAdvice?.(target, namesIn(properties), value) ?? {
     reading: `The value of ${namesIn(properties)} is not known until apply.`,
-    text: value.canTarget
-      ? "Deploy the source of the value first, to see whether it really changes."
-      : AVOID_UNKNOWN,
+    text: unknownRemedy(value),
   };
   if (!value.mayBeComputed) return prose;
 

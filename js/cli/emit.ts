@@ -43,6 +43,7 @@ const REASONS: Record<OmissionReason, string> = {
   "may-replace": "the object may be replaced at its new address too",
   "parent-in-doubt": "the move of a resource that it depends on is in doubt",
   "destroys-other": "the moves avoid no destruction",
+  "unlisted-members": "the input omits resources that would move too",
   stateful: "a resource may hold data, and no cloud identifier confirms the match",
 };
 

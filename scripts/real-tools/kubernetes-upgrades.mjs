@@ -70,6 +70,11 @@ export const UPGRADES = [
   upgrade("a removed selector label", "immutable", DEPLOYMENT, selecting({ app: "crane" })),
   upgrade("a renamed selector label", "immutable", DEPLOYMENT, selecting({ app: "crane", area: "yard" })),
   upgrade("an added selector label", "immutable", DEPLOYMENT, selecting({ ...LABELS, area: "north" })),
+  upgrade("a selected pod label", "invalid", DEPLOYMENT, POD_LABEL),
+  upgrade("a removed pod label", "invalid", DEPLOYMENT, {
+    "spec.template.metadata.labels": { app: "crane" },
+  }),
+  upgrade("an added pod label", "updated", DEPLOYMENT, { "spec.template.metadata.labels.area": "north" }),
   upgrade("a removed variable", "updated", DEPLOYMENT, { "spec.template.spec.containers.0.env": undefined }),
   upgrade("a number in a variable", "invalid", DEPLOYMENT, {
     "spec.template.spec.containers.0.env.0.value": 81,

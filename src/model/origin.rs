@@ -47,8 +47,10 @@ pub struct ModuleInputs {
     pub module: String,
     /// Each with the name of its input.
     pub origins: Vec<(String, TracedOrigin)>,
-    /// The origins of its `for_each`.
+    /// The origins of its `for_each` or `count`.
     pub repetition: Vec<TracedOrigin>,
+    /// The root module's variables that have their default value, such as `var.env`.
+    pub defaulted: Vec<String>,
     /// The modules whose outputs those inputs read.
     pub suppliers: Vec<String>,
     /// The inputs of the modules that it calls, if the user can edit them. These have no `calls` of their own.

@@ -194,6 +194,8 @@ words! { (test)
         ParentInDoubt = "parent-in-doubt",
         /// The moves avoid no destruction, although they may change which object is destroyed.
         DestroysOther = "destroys-other",
+        /// The input omits unchanged members of the module instances, which may differ between them.
+        UnlistedMembers = "unlisted-members",
         /// The values are masked or damaged.
         MaskedValues = "masked-values",
         /// A `moved` block already applies to the object.

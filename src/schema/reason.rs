@@ -80,6 +80,8 @@ words! { (test)
         Converted = "converted",
         /// The tool rejects the type of the new value.
         Mistyped = "mistyped",
+        /// The workload's selector no longer matches this pod label, so the API server rejects the object.
+        UnmatchedLabel = "unmatched-label",
         /// The key forces replacement under a condition.
         Conditional = "conditional",
         /// The provider compares the key with a function that the facts do not model.

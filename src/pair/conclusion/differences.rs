@@ -7,7 +7,7 @@ use super::references::{gains_reference, has_intrinsic};
 use super::response::{mark_requested, requested_keys};
 use super::tried_value::TriedValue;
 use crate::pair::review::{ReviewedPair, live_origin};
-use crate::providers::facts::kubernetes::{LiveOrigin, is_live_object};
+use crate::providers::facts::kubernetes::{LiveOrigin, is_live_object, kind_of, unmatched_labels};
 use crate::providers::facts::{AppliedFacts, Mistyped, TypeFacts};
 use crate::read::excerpt::Excerpt;
 use crate::read::parsing;
@@ -57,6 +57,8 @@ pub struct PairDifferences<'r> {
     /// The new values that the API server rejects.
     pub mistyped: Vec<Mistyped>,
     pub mistyped_in_old: BTreeSet<Path>,
+    /// The pod labels that the selector no longer matches, which the API server rejects too.
+    pub unmatched_labels: Vec<Path>,
     /// Empty until `with_trials`.
     pub tried: BTreeMap<Path, TriedValue<'r>>,
 }
@@ -113,6 +115,7 @@ impl<'r> PairDifferences<'r> {
             all,
             mistyped,
             mistyped_in_old,
+            unmatched_labels: facts.map(|facts| rejected_labels(facts, reviewed)).unwrap_or_default(),
             tried: BTreeMap::new(),
         }
     }
@@ -181,6 +184,16 @@ impl<'r> PairDifferences<'r> {
     pub fn is_replaced_by_response(&self) -> bool {
         self.is_replaced_regardless() || self.all.iter().any(|each| each.is_requested)
     }
+}
+
+fn rejected_labels(AppliedFacts { facts, .. }: &AppliedFacts, reviewed: &ReviewedResource) -> Vec<Path> {
+    let excerpt = reviewed.documents.excerpt.as_deref();
+    if !facts.is_manifest || excerpt.is_some_and(Excerpt::is_accepted) {
+        return Vec::new();
+    }
+
+    let [old, new] = [&reviewed.documents.old, &reviewed.documents.new].map(|side| Cursor::root(side));
+    unmatched_labels(kind_of(facts), old, new, excerpt.is_some())
 }
 
 /// In a string field, `on` and `yes` are different strings to their author, but `true` to kubectl, so no row shows that edit.

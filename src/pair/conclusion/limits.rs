@@ -14,7 +14,7 @@
 //! | Limit | When | Effect | Why it has this place |
 //! |---|---|---|---|
 //! | 1. Assumed equality | Normalizing equates values that are only likely equivalent, which limits that verdict alone. Both are limited if Pulumi's bridge converts a value, or if a wrapper is skipped and nothing else really differs. | Lowers NO CHANGE to LIKELY, and sets `is_assumed`. | It reads the normalized action, which 4 and 5 replace. |
-//! | 2. A rejected value | New gives a Kubernetes field the wrong type. | Raises the verdict as written to REJECTED. | 3 and 5 must see a rejection, to leave it as it is. |
+//! | 2. A rejected value | New gives a Kubernetes field the wrong type, or pod labels that its selector does not match. | Raises the verdict as written to REJECTED. | 3 and 5 must see a rejection, to leave it as it is. |
 //! | 3. An assumed type or template | The facts are those of an inferred or related type, or a live resource is compared with a `CloudFormation` template. | Lowers each definite verdict to LIKELY. | It sets `is_assumed` only on a NO CHANGE that 2 has left. |
 //! | 4. Respelled keys | Without a type, the keys match only across camel and snake case. | Makes each verdict UPDATE OR REPLACE. | It overrides 1 to 3, which presume that the keys match. |
 //! | 5. An excerpt | The input is a line diff, or another part of the documents. | Lowers NO CHANGE to LIKELY. An unread hunk raises that, and an update, to UPDATE OR REPLACE, and keeps `is_assumed`. | It keeps a replacement or rejection, so those must be final. |
@@ -49,11 +49,12 @@ impl VerdictLimits {
         // If the provider's own `Diff` response replaces the resource, do not weaken the verdict for an
         // assumed type or a live Old.
         let may_hedge = !differences.is_replaced_by_response();
+        let mistyped = differences.mistyped.iter().map(|value| &value.path);
         VerdictLimits {
             has_likely_equivalents: differences.all.iter().any(is_normalized_without_proof),
             relies_on_bridge: is_bridged && differences.all.iter().any(|each| each.conversion().is_some()),
             is_wrapper_skipped: differences.is_wrapper_skipped,
-            rejected_paths: differences.mistyped.iter().map(|value| value.path.to_string()).collect(),
+            rejected_paths: mistyped.chain(&differences.unmatched_labels).map(ToString::to_string).collect(),
             is_type_assumed: may_hedge && differences.is_type_assumed,
             is_live_against_template: may_hedge && differences.is_live_against_template,
             is_respelled: differences.is_respelled,

@@ -65,6 +65,9 @@ fn fact_reasons(differences: &PairDifferences, facts: &AppliedFacts) -> Vec<KeyR
         reasons
             .push(KeyReason::at(&value.path, KeyReasonKind::Mistyped).with(ReasonDetail::Type(value.wanted)));
     }
+    for path in &differences.unmatched_labels {
+        reasons.push(KeyReason::at(path, KeyReasonKind::UnmatchedLabel));
+    }
     if kubernetes::lacks_schema(&facts.facts) {
         reasons.push(KeyReason::of_resource(KeyReasonKind::NoSchema));
     }

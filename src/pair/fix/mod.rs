@@ -203,6 +203,7 @@ fn choose(differences: &PairDifferences) -> Option<ChosenFix> {
     let may_undo = may_undo(differences, &values);
     let mut uses: Vec<Option<FixWhen>> =
         values.values().map(|value| value.usage(differences, may_undo)).collect();
+    revert_unmatched_labels(differences, &values, &mut uses);
     revert_coupled(differences, &values, &mut uses);
     withhold_label_undo(differences, &values, &mut uses);
 
@@ -242,6 +243,20 @@ fn choose(differences: &PairDifferences) -> Option<ChosenFix> {
 fn speaks_for_old(differences: &PairDifferences, values: &IndexMap<Path, EditedValue>) -> bool {
     let is_new_rejected = !differences.mistyped.is_empty();
     is_new_rejected || values.values().any(EditedValue::forces) || differences.old_may_be_state()
+}
+
+/// Restores the pod labels that the selector no longer matches.
+fn revert_unmatched_labels(
+    differences: &PairDifferences,
+    values: &IndexMap<Path, EditedValue>,
+    uses: &mut [Option<FixWhen>],
+) {
+    for ((path, value), usage) in values.iter().zip(uses) {
+        let is_unmatched = differences.unmatched_labels.iter().any(|label| path.contains(label));
+        if is_unmatched && may_undo(differences, values) && value.can_revert(differences) {
+            usage.get_or_insert(FixWhen::IfUnintended);
+        }
+    }
 }
 
 fn revert_coupled(

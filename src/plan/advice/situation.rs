@@ -35,7 +35,7 @@ macro_rules! situations {
 
 situations! {
     // rules/moves.rs and rules/pins.rs
-    Renamed { moves: Vec<AddressMove>, own: Vec<AddressMove>, to: String, is_external: bool, is_unconfirmed: bool, may_cross_providers: bool, component: Option<AddressMove>, has_other_components: bool, needs: Vec<String>, outcome: MoveOutcome } => Move,
+    Renamed { moves: Vec<AddressMove>, own: Vec<AddressMove>, to: String, is_external: bool, is_unconfirmed: bool, may_cross_providers: bool, may_cancel_rotation: bool, component: Option<AddressMove>, has_other_components: bool, needs: Vec<String>, outcome: MoveOutcome } => Move,
     Retyped { to: String, id: Vec<FixedProperty>, outcome: MoveOutcome } => Adopt,
     ShiftedWithKeys { attribute: String, moves: Vec<AddressMove>, outcome: MoveOutcome } => ForEach,
     Shifted { moves: Vec<AddressMove>, destroyed: Vec<String>, is_insertion: bool, outcome: MoveOutcome } => Renumber,
@@ -93,7 +93,7 @@ situations! {
     SecurityDrift { properties: Vec<FixedProperty>, conflict: Option<String>, forces_replace: bool } => Review,
     SecondOwner { properties: Vec<FixedProperty>, conflict: String } => Review,
     SecurityDefault { properties: Vec<FixedProperty> } => Review,
-    SecurityUnknown { properties: Vec<FixedProperty>, source: Option<ValueSource>, may_be_deferred: bool, may_be_computed: bool, can_target: bool } => Review,
+    SecurityUnknown { properties: Vec<FixedProperty>, source: Option<ValueSource>, may_be_deferred: bool, may_be_computed: bool, can_target: bool, is_only_change: bool } => Review,
     SecurityUnset { properties: Vec<FixedProperty> } => Review,
     SecurityAdded { properties: Vec<FixedProperty>, can_ignore: bool } => Review,
 
@@ -125,7 +125,7 @@ situations! {
     Unset { edit: Edit, conflict: Option<String> } => Keep,
     EachRun { edit: Edit } => Keep,
     GeneratedName { edit: Edit, is_timestamp: bool } => Keep,
-    Unknown { edit: Edit, source: Option<ValueSource>, may_be_deferred: bool, may_be_computed: bool, can_target: bool } => Keep,
+    Unknown { edit: Edit, source: Option<ValueSource>, may_be_deferred: bool, may_be_computed: bool, can_target: bool, is_only_change: bool } => Keep,
     NewSource { edit: Edit, source: String } => Keep,
     CollectionType { edit: Edit } => Keep,
     Lookup { edit: Edit } => Keep,
@@ -139,6 +139,7 @@ situations! {
     ListChanged { change: PlanCauseKind, source: Option<EditSource>, may_be_unchanged: bool, has_local_input: bool } => Keep,
     KeyChanged { old: String, new: String } => Keep,
     ModuleRemoved { module: String } => Keep,
+    InstancesRemoved { sources: Vec<EditSource>, defaulted: Vec<String> } => Keep,
     SourceChanged { sources: Vec<EditSource>, value: Option<String>, words: Vec<String>, has_words: bool, restored: Vec<String>, may_be_unchanged: bool, has_local_input: bool } => Keep,
 
     // rules/intended.rs

@@ -32,7 +32,7 @@ const HEADINGS = {
       : rich`An element${element(cause, cause.old)} was ${likely(cause)}removed from ${listName(cause, "the")}`,
   rename: renameHeading,
   key: keyHeading,
-  "module-removal": ({ old }) => rich`${old === null ? "A module" : code(old)} was removed`,
+  "module-removal": removalHeading,
   "deferred-read": (cause) => rich`${cause.probable ? "Probable cause: " : ""}${deferralHeading(cause)}`,
 } satisfies Record<PlanCauseKind, (cause: PlanCause) => RichText>;
 
@@ -92,6 +92,19 @@ function keyHeading({ old, new: now, sources }: PlanCause): RichText {
       : enumerate(blocks, ({ block }) => code(block));
   if (old === null || now === null) return rich`A key of ${place} changed`;
   return rich`The key ${code(old)} was removed and ${code(now)} added in ${place}`;
+}
+
+function removalHeading({ old, sources }: PlanCause): RichText {
+  const calls = sources.filter(({ name }) => name === "for_each" || name === "count");
+  const values = sources.filter((source) => !calls.includes(source));
+  if (values.length === 0) return rich`${old === null ? "A module" : code(old)} was removed`;
+
+  const removed =
+    old === null
+      ? rich`Instances of ${enumerate(calls, ({ block }) => code(block))} were removed`
+      : rich`${code(old)} was removed`;
+  const names = values.map((each) => sourceName(each));
+  return rich`${removed}, likely by a change to ${joinRich(names, " or ")}`;
 }
 
 function deferralHeading({ sources, reads, pending }: PlanCause): RichText {

@@ -183,12 +183,21 @@ fn changed_key(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
     Some(subject.advice(Situation::KeyChanged { old: cause.old.clone()?, new: cause.new.clone()? }))
 }
 
-/// A whole module is destroyed.
+/// A whole module is destroyed, or some instances of one.
 fn removed_module(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
-    if is_revocation(subject, cause) {
+    if is_looked_up(cause) || is_revocation(subject, cause) {
         return None;
     }
-    Some(subject.advice(Situation::ModuleRemoved { module: cause.old.clone()? }))
+    if cause.sources.is_empty() {
+        return Some(subject.advice(Situation::ModuleRemoved { module: cause.old.clone()? }));
+    }
+
+    let mut sources = cause.sources.clone();
+    sources.retain(|source| !["for_each", "count"].contains(&source.name.as_str()));
+    let root = subject.change.written.as_ref()?.inputs.first()?;
+    let is_named = |name: &&String| sources.iter().any(|source| source.name == **name);
+    let defaulted = root.defaulted.iter().filter(is_named).cloned().collect();
+    Some(subject.advice(Situation::InstancesRemoved { sources, defaulted }))
 }
 
 /// Whether a cause deletes nothing but grants, firewall rules and credentials, which no advice restores.

@@ -75,6 +75,7 @@ pub fn renamed(subject: &Subject) -> Option<Advice> {
         is_external,
         is_unconfirmed: false,
         may_cross_providers: moved.set.may_cross_providers,
+        may_cancel_rotation: moved.set.may_cancel_rotation,
         component: None,
         has_other_components: false,
         needs,

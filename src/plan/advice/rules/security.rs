@@ -101,6 +101,7 @@ pub fn unknown(changed: &ChangedAttributes) -> Option<Advice> {
         may_be_deferred,
         may_be_computed,
         can_target: changed.can_target(),
+        is_only_change: changed.plan.is_only_change(changed.index),
     }))
 }
 

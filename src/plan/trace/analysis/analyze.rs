@@ -327,6 +327,20 @@ impl ReviewedPlan {
         KnownValue::at(old, removed).texts.iter().any(|text| identities.contains(text))
     }
 
+    /// Whether a stack is complete, and has no action on any other resource.
+    pub fn is_only_change(&self, index: ChangeId) -> bool {
+        let counts = self.analyses.action_counts.get_or_init(|| {
+            let mut counts = vec![0; self.inputs.plan.stacks.len()];
+            for id in self.ids().filter(|id| self.happens(*id) != Action::NoOp) {
+                let change = &self.changes()[id];
+                counts[change.stack] += usize::from(change.section == Section::Planned);
+            }
+            counts
+        });
+        let change = &self.changes()[index];
+        counts[change.stack] == 1 && !self.is_partial(change)
+    }
+
     fn has_other_pending(&self, index: ChangeId) -> bool {
         let is_pending = |index: &ChangeId| {
             self.changes()[*index].section == Section::Planned

@@ -19,6 +19,8 @@ pub struct AnalysisCaches {
     pub(super) latest_value_followers: OnceCell<BTreeSet<ChangeId>>,
     /// The number of resources that are created, replaced or read.
     pub(super) pending_count: OnceCell<usize>,
+    /// Per stack, the number of resources that have any action.
+    pub(super) action_counts: OnceCell<Vec<usize>>,
     pub(super) type_indexes: OnceCell<Vec<TypeIndex>>,
     /// One for each change.
     pub(super) waits_for_destruction: OnceCell<Vec<bool>>,

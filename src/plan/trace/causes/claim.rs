@@ -29,6 +29,8 @@ pub enum ClaimKey {
     Construct([String; 2]),
     /// The `for_each` keys that change by these words, and the first value that does.
     Keys([String; 2]),
+    /// The module instances that these sources no longer produce.
+    Repetition(Vec<EditSource>),
     Deferral(DeferralNumber),
     /// The instances of one changed list.
     List {

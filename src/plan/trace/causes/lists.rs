@@ -4,7 +4,8 @@ use super::claim::ClaimKey;
 use super::edits::OwnEdit;
 use super::links::Links;
 use super::stack::{PositionIndex, StackChanges, StackPosition};
-use crate::model::address::has_index;
+use crate::model::address::{has_index, modules};
+use crate::plan::trace::renames::is_module_gone;
 use crate::schema::{Action, PlanCauseKind};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -49,6 +50,7 @@ pub fn find<'e>(stack: &StackChanges, edits: &'e [OwnEdit], links: &mut [Links])
 
     if !lists.is_empty() {
         link_deleted_dependents(stack, &instances, &is_member, links);
+        link_deleted_siblings(stack, &is_member, links);
     }
     lists
 }
@@ -67,6 +69,28 @@ fn link_deleted_dependents(
         let parents = deleted_members_used_by(stack, at, is_member);
         if !parents.is_empty() && !super::renames::is_renamed(stack, at) {
             links[at] = Links { parents, ..Links::default() };
+        }
+    }
+}
+
+/// Makes the other resources of a list's deleted module instance dependents of the list member in it.
+fn link_deleted_siblings(stack: &StackChanges, is_member: &[bool], links: &mut [Links]) {
+    let deleted = || stack.with_action(Action::Delete).filter(|at| is_module_gone(stack.change(*at)));
+    let instances_around =
+        |at| modules(&stack.change(at).address).into_iter().filter(|each| each.ends_with(']'));
+
+    let mut members = PositionIndex::new();
+    for at in deleted().filter(|at| is_member[*at]) {
+        if let Some(instance) = instances_around(at).next_back() {
+            members.entry(instance).or_default().push(at);
+        }
+    }
+
+    for at in deleted().filter(|at| !is_member[*at] && !super::renames::is_renamed(stack, *at)) {
+        if let Some(siblings) = instances_around(at).find_map(|instance| members.get(&instance))
+            && links[at].has_own
+        {
+            links[at] = Links { parents: vec![siblings[0]], ..Links::default() };
         }
     }
 }

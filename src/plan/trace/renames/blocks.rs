@@ -1,7 +1,7 @@
 //! Writes renames as `moved` blocks that Terraform accepts. One block covers a whole module or resource where possible.
 
 use super::matching::Matching;
-use super::objects::{Index, Objects, add, in_stack};
+use super::objects::{Index, Object, Objects, add, in_stack};
 use crate::model::{AddressPart, ConfigSyntax, ResourceChange, Section, address_of, address_parts};
 use crate::plan::trace::id::{ChangeId, with_ids};
 use crate::schema::{Action, AddressMove, Event, MoveDoubt};
@@ -83,6 +83,20 @@ impl<'o> Blocks<'o> {
         index.get(&in_stack(beside, address)).map_or(&[], Vec::as_slice)
     }
 
+    /// The planned resources of a module instance, including those of its modules. `beside` is any object of the same stack.
+    pub fn members(&self, beside: &Object, instance: &str) -> std::vec::IntoIter<&'o Object<'o>> {
+        let listed = self.inside(beside.change, instance).iter().filter_map(|index| self.objects.get(*index));
+        let members =
+            listed.filter(|each| each.action != Action::Read && is_in(&each.change.address, instance));
+        members.collect::<Vec<_>>().into_iter()
+    }
+
+    /// Whether the state has an object at an address, or inside it.
+    pub fn is_occupied(&self, beside: &ResourceChange, address: &str) -> bool {
+        let planned = |index: &&ChangeId| self.objects.changes()[**index].section == Section::Planned;
+        self.inside(beside, address).iter().filter(planned).any(|index| self.is_in_state(*index))
+    }
+
     /// Terraform moves objects before it refreshes them, so one that drifted away is still in state.
     fn is_in_state(&self, index: ChangeId) -> bool {
         !matches!(self.objects.action(index), Some(Action::Create | Action::Read))
@@ -139,11 +153,7 @@ impl<'o> Blocks<'o> {
         slot: ChangeId,
     ) -> Option<(AddressMove, &[ChangeId])> {
         let [old, new] = [object, slot].map(|index| &self.objects.changes()[index]);
-        // Move whole modules or resources only in Terraform-style configuration, and only if the input lists
-        // the unchanged resources too. An omitted one could be under either address.
-        if old.tool.syntax != ConfigSyntax::Blocks
-            || self.objects.inputs.plan.stacks[old.stack].omits_unchanged
-        {
+        if old.tool.syntax != ConfigSyntax::Blocks {
             return None;
         }
 
@@ -170,14 +180,23 @@ impl<'o> Blocks<'o> {
     ) -> Vec<ChangeId> {
         let changes = self.objects.changes();
         let length = address_parts(from).len();
-        let is_instance = from.ends_with(']') || to.ends_with(']');
+        let objects = self.inside(beside, from).iter().copied();
+        let objects: Vec<ChangeId> =
+            objects.filter(|object| changes[*object].section == Section::Planned).collect();
+
+        // A module instance is gone if a resource directly in it is removed although still configured.
+        let is_instance_gone = (from.ends_with(']') || to.ends_with(']'))
+            && objects.iter().map(|object| &changes[*object]).any(|change| {
+                let is_innermost = address_parts(&change.address).len() == length + 2;
+                is_innermost && (change.written.is_some() || is_module_gone(change))
+            });
+        // Otherwise, a resource that the input omits as unchanged could be under either address.
+        if !is_instance_gone && self.objects.inputs.plan.stacks[beside.stack].omits_unchanged {
+            return Vec::new();
+        }
 
         let moves_along = |object: &ChangeId| {
             let change = &changes[*object];
-            // A module instance is also gone if a resource directly in it is removed although still
-            // configured.
-            let is_innermost = address_parts(&change.address).len() == length + 2;
-            let is_instance_gone = is_instance && is_innermost && change.written.is_some();
             let is_gone = change.terraform.declared_parts < length || is_instance_gone;
             let slot = matching.destination[*object].filter(|slot| slot.doubt.is_none() || slot.has_siblings);
             let rest = slot.and_then(|slot| changes[slot.change].address.strip_prefix(to));
@@ -197,9 +216,6 @@ impl<'o> Blocks<'o> {
                 })
         };
 
-        let objects = self.inside(beside, from).iter().copied();
-        let objects: Vec<ChangeId> =
-            objects.filter(|object| changes[*object].section == Section::Planned).collect();
         if objects.iter().all(moves_along) && self.inside(beside, to).iter().all(is_free) {
             objects
         } else {
@@ -219,6 +235,16 @@ impl<'o> Blocks<'o> {
             first.flatten().map(|index| &changes[*index]).filter(|change| change.section == Section::Planned);
         planned.filter_map(implied_move).collect()
     }
+}
+
+/// Whether an address is inside a module instance.
+pub fn is_in(address: &str, instance: &str) -> bool {
+    address.strip_prefix(instance).is_some_and(|rest| rest.starts_with('.'))
+}
+
+/// Whether the plan states that an object is deleted because its module instance is gone.
+pub fn is_module_gone(change: &ResourceChange) -> bool {
+    change.stated.iter().flat_map(|stated| &stated.reasons).any(|reason| reason == "delete_because_no_module")
 }
 
 /// Without a key on either side, a block moves the whole resource.

@@ -38,6 +38,14 @@ pub struct SlotDifference {
     pub is_distinguishing: bool,
 }
 
+impl SlotDifference {
+    /// Whether each old string that the slot lacks contains one of these values.
+    pub fn follows(&self, values: &[String]) -> bool {
+        let mut lost = self.old.iter().filter(|text| !self.new.contains(text)).peekable();
+        lost.peek().is_some() && lost.all(|text| values.iter().any(|value| text.contains(value)))
+    }
+}
+
 #[derive(Default)]
 pub struct SlotComparison {
     pub known: Vec<SlotDifference>,
@@ -134,12 +142,12 @@ impl SlotWalk<'_> {
         let value = slot.new.get(name);
         let is_unset = value.is_none_or(|value| value.texts.is_empty());
         // Always compare a value that the configuration sets. It may be the provider's instead if the plan
-        // lacks it, or if it is not written and is either empty or part of an update. An update keeps the
-        // computed values of the object that is at the address now.
+        // lacks it, or if it is not written and is either empty or in a slot that keeps its object, and
+        // with it that object's computed values.
         let is_provider_value = if slot.is_written(name) {
             after.is_none() && slot.change.tool.plans_state
         } else {
-            is_unset || slot.action == Action::Update
+            is_unset || matches!(slot.action, Action::Update | Action::NoOp)
         };
         if !is_provider_value {
             return true;

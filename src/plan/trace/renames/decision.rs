@@ -39,6 +39,7 @@ pub enum MoveKind {
 }
 
 /// The moves that answer one edit.
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct MoveSet {
     pub kind: MoveKind,
     /// Why the moves are only candidates; `None` if they are recommended.
@@ -47,6 +48,8 @@ pub struct MoveSet {
     pub is_source_declared: bool,
     /// Whether a new address may use another configuration of its provider, which would not find the object.
     pub may_cross_providers: bool,
+    /// Whether a secret gets another name or key, which may be meant to rotate it.
+    pub may_cancel_rotation: bool,
     /// The changes whose objects move, sorted by address.
     pub members: Vec<ChangeId>,
     /// In the order to apply them.
@@ -68,7 +71,7 @@ pub struct MoveEffect {
     pub(super) set: usize,
     /// The member of the set that this change is, or follows.
     pub member: ChangeId,
-    /// The moves that cover a renamed object, which may be those of its whole module or resource.
+    /// The moves that cover a moved object, which may be those of its whole module or resource.
     pub moves: Vec<AddressMove>,
     /// Whether the plan destroys the old object, and the recommended moves keep it.
     pub is_avoided: bool,

@@ -1,6 +1,7 @@
 //! Grades the evidence that an object belongs in a slot. Only a cloud identifier proves it; equal values alone do not.
 
 use super::comparison::{SlotComparison, SlotDifference};
+use super::extraction::Extraction;
 use super::kubernetes::has_same_kubernetes_id;
 use super::lineage::{ParentChoice, Placement};
 use super::location::is_elsewhere;
@@ -48,6 +49,7 @@ pub enum Siblings {
 /// Evidence from the parents and dependents, given the pairs found so far.
 pub struct Surroundings {
     pub siblings: Siblings,
+    pub extraction: Extraction,
     /// The best selection of a parent that moves.
     pub parent: Option<ParentChoice>,
     /// Whether a parent is deleted, and may still be matched.
@@ -58,12 +60,18 @@ pub struct Surroundings {
 
 impl MoveEvidence {
     /// Weighs the values that an object and a slot share. `None` if the two are in different locations.
-    /// `is_distinct` tests whether a value is unique to this pair.
-    pub fn new(object: &Object, slot: &Object, is_distinct: &dyn Fn(&str) -> bool) -> Option<MoveEvidence> {
+    /// `is_distinct` tests whether a value is unique to this pair. `supplied` are values that move along with the object.
+    pub fn new(
+        object: &Object,
+        slot: &Object,
+        supplied: &[String],
+        is_distinct: &dyn Fn(&str) -> bool,
+    ) -> Option<MoveEvidence> {
         if is_elsewhere(object, slot) {
             return None;
         }
-        let comparison = SlotComparison::new(object, slot);
+        let mut comparison = SlotComparison::new(object, slot);
+        comparison.known.retain(|difference| !difference.follows(supplied));
         let has_same_name = comparison.has_same_name;
         let mut evidence =
             MoveEvidence { comparison, is_same_identity: None, has_same_name, weight: 0, distinct: 0 };
@@ -143,8 +151,11 @@ impl MoveEvidence {
         let (old, new) = (&object.place, &slot.place);
         let is_identified =
             self.is_named() || around.is_followed || around.parent == Some(ParentChoice::Confirmed);
-        let is_linked =
-            is_identified || around.siblings == Siblings::Agree || self.is_linked_by_address(object, slot);
+        let is_extracted = around.extraction >= Extraction::SameName && !self.is_distinguished();
+        let is_linked = is_identified
+            || is_extracted
+            || around.siblings == Siblings::Agree
+            || self.is_linked_by_address(object, slot);
         let is_distinct = self.distinct >= MIN_NAME_LENGTH;
         let is_similar_neighbor = old.module == new.module && self.weight >= MIN_NAME_LENGTH;
         let is_near = old.name == new.name || is_similar_neighbor;
@@ -155,7 +166,9 @@ impl MoveEvidence {
         if self.is_conflict() {
             return None;
         }
-        if may_be_rotation(object, slot) && (is_linked || is_near || self.weight > 0) {
+        // A secret that is extracted with other resources is often renamed too, so take that for no rotation.
+        let is_rotated = may_be_rotation(object, slot) && around.extraction == Extraction::None;
+        if is_rotated && (is_linked || is_near || self.weight > 0) {
             return ask(MoveDoubt::Rotation);
         }
         if self.is_same_identity == Some(true) {
@@ -228,9 +241,19 @@ impl MoveEvidence {
 
 impl Surroundings {
     /// `None` if a forcing value of the slot refers to another parent than the object had.
-    pub fn new(pair: &Placement, evidence: &MoveEvidence, siblings: Siblings) -> Option<Surroundings> {
-        let mut around =
-            Surroundings { siblings, parent: None, is_waiting: false, is_followed: is_followed(pair) };
+    pub fn new(
+        pair: &Placement,
+        evidence: &MoveEvidence,
+        siblings: Siblings,
+        extraction: Extraction,
+    ) -> Option<Surroundings> {
+        let mut around = Surroundings {
+            siblings,
+            extraction,
+            parent: None,
+            is_waiting: false,
+            is_followed: is_followed(pair),
+        };
         for unknown in &evidence.comparison.unknown {
             for text in unknown.old.iter().take(FEW) {
                 let held = pair.objects.held(pair.object, text);
@@ -255,7 +278,7 @@ impl Surroundings {
 }
 
 /// Whether a credential changes its name, or any generated value its key or that of its module. Its consumers follow in a rotation too.
-fn may_be_rotation(object: &Object, slot: &Object) -> bool {
+pub fn may_be_rotation(object: &Object, slot: &Object) -> bool {
     let r#type = &object.change.r#type;
     let has_new_key = object.keys.iter().any(|key| is_text(key) && !slot.keys.contains(key))
         && slot.keys.iter().any(|key| is_text(key) && !object.keys.contains(key));
@@ -288,7 +311,7 @@ fn fits_unchanged_sibling(Placement { objects, slot, .. }: &Placement) -> bool {
 }
 
 /// `web-1` and `web-0`, but not two numbers.
-fn differs_in_digits(SlotDifference { old, new, .. }: &SlotDifference) -> bool {
+pub fn differs_in_digits(SlotDifference { old, new, .. }: &SlotDifference) -> bool {
     let letters = |texts: &[String]| texts.concat().replace(|mark: char| mark.is_ascii_digit(), "");
     !letters(old).is_empty() && letters(old) == letters(new)
 }

@@ -15,16 +15,19 @@
 //! The arrows are the [`Matching`]: each object has at most one `destination`, and each slot at most one `origin`.
 //!
 //! 1. `search` pairs objects with slots by their values, and grades each pair by its `evidence`.
-//! 2. `simulation` predicts the plan that follows the moves.
-//! 3. `sets` keeps the moves that avoid a destruction, and `shifts` orders them so that each destination is free.
+//! 2. `instances` makes the members of a module instance move together.
+//! 3. `simulation` predicts the plan that follows the moves.
+//! 4. `sets` keeps the moves that avoid a destruction, and `shifts` orders them so that each destination is free.
 //!
 //! Only an object that the plan destroys is moved, and only into a slot that would get a new one, so no recommended move destroys
-//! anything newly.
+//! anything newly. The exception is a module instance, whose unchanged members move with it, or are destroyed with it.
 
 mod blocks;
 mod comparison;
 mod decision;
 mod evidence;
+mod extraction;
+mod instances;
 mod kubernetes;
 mod lineage;
 mod location;
@@ -36,7 +39,7 @@ mod shifts;
 mod similar_names;
 mod simulation;
 
-pub use blocks::without_last_key;
+pub use blocks::{is_module_gone, without_last_key};
 pub use comparison::SlotComparison;
 pub use decision::{MoveKind, MoveSet, Moves};
 pub use matching::{MatchedChange, Matching};
@@ -50,7 +53,9 @@ impl ReviewedPlan {
     pub fn moves(&self) -> &Moves {
         self.moves.get_or_init(|| {
             let objects = Objects::new(self);
-            sets::decide(&objects, search::find(&objects))
+            let blocks = blocks::Blocks::new(&objects);
+            let matching = search::find(&objects, &blocks);
+            sets::decide(&objects, blocks, matching)
         })
     }
 

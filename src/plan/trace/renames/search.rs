@@ -3,8 +3,10 @@
 //! Each round accepts the pairs that are strictly the best for both sides, and these are evidence for their parents and dependents
 //! in the next. Any pair left at the end is only a candidate, so the last pair of a tie is never accepted for lack of a rival.
 
-use super::blocks::differing_modules;
+use super::blocks::{Blocks, differing_modules};
 use super::evidence::{MoveEvidence, Siblings, Surroundings, Vote};
+use super::extraction::{Extraction, Extractions};
+use super::instances::{computed_values, instance_move, is_shift};
 use super::lineage::{ParentChoice, Placement};
 use super::matching::{MatchedChange, Matching};
 use super::objects::{
@@ -42,6 +44,7 @@ struct ValueRank {
     has_siblings: bool,
     differences: Reverse<usize>,
     weight: usize,
+    extraction: Extraction,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -73,6 +76,7 @@ impl Pair<'_> {
                 has_siblings: around.siblings == Siblings::Agree,
                 differences: Reverse(evidence.comparison.known.len()),
                 weight: evidence.weight,
+                extraction: around.extraction,
             },
             by_address: AddressRank {
                 has_same_module: object.place.module == slot.place.module,
@@ -127,8 +131,9 @@ impl<'r> TopRanks<'r> {
     }
 }
 
-struct MoveSearch<'o> {
+struct MoveSearch<'b, 'o> {
     objects: &'o Objects<'o>,
+    blocks: &'b Blocks<'o>,
     /// The changes that can take part in a move.
     involved: Vec<&'o Object<'o>>,
     /// By type and value or address part: the objects that have it.
@@ -140,11 +145,14 @@ struct MoveSearch<'o> {
     compared: Vec<Vec<ChangeId>>,
     /// Per kind of vote, the pairs by their old and new module.
     votes: [Index<usize>; 4],
+    extractions: Extractions,
+    /// By module instance, the values that the provider gave its members.
+    computed: Index<String>,
     matching: Matching,
 }
 
 /// Pairs objects with slots, starting from the renames that the plan's reader found.
-pub fn find<'o>(objects: &'o Objects<'o>) -> Matching {
+pub fn find<'o>(objects: &'o Objects<'o>, blocks: &Blocks<'o>) -> Matching {
     let mut matching = Matching::new(objects.changes().len());
     for (index, change) in with_ids(objects.changes()) {
         if let Some(rename) = &change.rename {
@@ -161,7 +169,7 @@ pub fn find<'o>(objects: &'o Objects<'o>) -> Matching {
         }
     }
 
-    let mut search = MoveSearch::new(objects, matching);
+    let mut search = MoveSearch::new(objects, blocks, matching);
     search.add_pairs();
     search.add_votes();
     for round in 0..MAX_ROUNDS {
@@ -182,8 +190,8 @@ pub fn find<'o>(objects: &'o Objects<'o>) -> Matching {
     search.matching
 }
 
-impl<'o> MoveSearch<'o> {
-    fn new(objects: &'o Objects<'o>, matching: Matching) -> MoveSearch<'o> {
+impl<'b, 'o> MoveSearch<'b, 'o> {
+    fn new(objects: &'o Objects<'o>, blocks: &'b Blocks<'o>, matching: Matching) -> MoveSearch<'b, 'o> {
         let involved = involved(objects);
         let mut objects_by_key = Index::default();
         let mut slots_by_key = Index::default();
@@ -203,12 +211,15 @@ impl<'o> MoveSearch<'o> {
         let compared = vec![Vec::new(); matching.destination.len()];
         MoveSearch {
             objects,
+            blocks,
             involved,
             objects_by_key,
             slots_by_key,
             pairs: Vec::new(),
             compared,
             votes: Default::default(),
+            extractions: Extractions::default(),
+            computed: Index::default(),
             matching,
         }
     }
@@ -297,12 +308,21 @@ impl<'o> MoveSearch<'o> {
             return;
         }
         self.compared[object.index].push(slot.index);
+
+        // If a module instance shifts, a value from a sibling, such as its password, differs only until that sibling moves too.
+        let supplied: &[String] = match instance_move(object, slot) {
+            Some(shift) if is_shift(object, slot) => self
+                .computed
+                .entry(in_stack(object.change, &shift.from))
+                .or_insert_with(|| computed_values(&mut self.blocks.members(object, &shift.from))),
+            _ => &[],
+        };
         let is_distinct = |text: &str| {
             [&self.objects_by_key, &self.slots_by_key]
                 .iter()
                 .all(|index| index.get(&key_of(object, text)).is_some_and(|owners| owners.len() == 1))
         };
-        if let Some(evidence) = MoveEvidence::new(object, slot, &is_distinct) {
+        if let Some(evidence) = MoveEvidence::new(object, slot, supplied, &is_distinct) {
             self.pairs.push(Pair { object, slot, evidence });
         }
     }
@@ -343,8 +363,12 @@ impl<'o> MoveSearch<'o> {
         let has_siblings = siblings == Siblings::Agree;
         let counterpart = |grade, doubt| MatchedChange { change: slot.index, grade, doubt, has_siblings };
         let placement = Placement { objects: self.objects, matching: &self.matching, object, slot };
-        let around =
-            if evidence.is_conflict() { None } else { Surroundings::new(&placement, evidence, siblings) };
+        let extraction = self.extractions.link(object, slot);
+        let around = if evidence.is_conflict() {
+            None
+        } else {
+            Surroundings::new(&placement, evidence, siblings, extraction)
+        };
         let Some(around) = around else {
             return has_siblings.then_some(Graded {
                 object: object.index,
@@ -394,6 +418,11 @@ impl<'o> MoveSearch<'o> {
                 && by_slot[pair.slot.change].is_won_by(pair, tie_break)
             {
                 self.matching.pair(pair.object, pair.slot);
+                if let Some((object, slot)) =
+                    self.objects.get(pair.object).zip(self.objects.get(pair.slot.change))
+                {
+                    self.extractions.add(object, slot);
+                }
                 has_accepted = true;
             }
         }

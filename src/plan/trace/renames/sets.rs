@@ -12,7 +12,8 @@
 //! pair with a `doubt` is only a *candidate*. A *simulation* predicts the next plan after some moves. A slot is *kept* if that plan
 //! no longer replaces or creates it, which *saves* its object. `decide_pairs` runs:
 //!
-//! 1. `add_doubts` marks the pairs that the tool would reject. `best_case` simulates all pairs optimistically.
+//! 1. `instances` completes the pairs of module instances, and `add_doubts` marks those that the tool would reject.
+//!    `best_case` simulates all pairs optimistically.
 //! 2. The pairs without a doubt are `recommended`. `predicted` simulates only those, pessimistically.
 //! 3. `settle` widens each rename whose slot `predicted` keeps to its whole module or resource, where possible. Any other pair moves
 //!    along if such a move covers it. Otherwise it becomes a candidate if `best_case` keeps its slot, and is dropped if not. A shift
@@ -27,6 +28,8 @@
 
 use super::blocks::{Blocks, differing_modules};
 use super::decision::{MoveEffect, MoveKind, MoveSet, Moves};
+use super::evidence::may_be_rotation;
+use super::instances::{InstanceMatcher, ShiftedInstance};
 use super::matching::{MatchedChange, Matching};
 use super::objects::{Index, Objects, add, changed_key, in_stack};
 use super::shifts::{OrderedMoves, ordered_moves};
@@ -59,22 +62,33 @@ struct Decider<'o> {
     matching: Matching,
     /// Per object, the move of its whole module or resource.
     wholes: Vec<Option<AddressMove>>,
+    /// Per object, the shift of its module instance.
+    shifted: Vec<Option<ShiftedInstance>>,
 }
 
-pub fn decide<'o>(objects: &'o Objects<'o>, matching: Matching) -> Moves {
+pub fn decide<'o>(objects: &'o Objects<'o>, blocks: Blocks<'o>, matching: Matching) -> Moves {
     if matching.pairs().is_empty() {
         return Moves { matching, sets: Vec::new(), effects: Vec::new() };
     }
-    decide_pairs(objects, matching)
+    decide_pairs(objects, blocks, matching)
 }
 
 /// Never inlined, so that a plan without pairs does not pay for compiling this large function. V8 compiles
 /// a whole WebAssembly function on its first call.
 #[inline(never)]
-fn decide_pairs<'o>(objects: &'o Objects<'o>, matching: Matching) -> Moves {
-    let wholes = vec![None; matching.destination.len()];
-    let mut decider = Decider { objects, blocks: Blocks::new(objects), matching, wholes };
+fn decide_pairs<'o>(objects: &'o Objects<'o>, blocks: Blocks<'o>, mut matching: Matching) -> Moves {
     let mut compared = SlotComparisons::new();
+    let mut shifted = vec![None; matching.destination.len()];
+    InstanceMatcher {
+        objects,
+        blocks: &blocks,
+        matching: &mut matching,
+        compared: &mut compared,
+        shifted: &mut shifted,
+    }
+    .match_instances();
+
+    let mut decider = Decider { objects, blocks, matching, wholes: vec![None; shifted.len()], shifted };
     let best_case = simulate(objects, &decider.matching, Assume::Best, &mut compared);
     decider.add_doubts(&best_case);
 
@@ -102,12 +116,16 @@ impl Decider<'_> {
     fn add_doubts(&mut self, best_case: &NextPlan) {
         // The doubt of each list, stored at the ID of its first instance.
         let mut list_doubts = vec![None; self.wholes.len()];
-        let list = |object: ChangeId| self.objects.instances(object).next().unwrap_or(object);
+        let list = |object: ChangeId| match &self.shifted[object] {
+            Some(instance) => instance.list,
+            None => self.objects.instances(object).next().unwrap_or(object),
+        };
         let saving_lists = self.saving_lists(&list);
+        let moves_along = self.moving_along(best_case);
 
         for (object, slot) in self.matching.pairs() {
             let is_shift = self.kind(object, slot.change) == MoveKind::Shift;
-            if is_shift && best_case.kept[slot.change].is_none() {
+            if is_shift && best_case.kept[slot.change].is_none() && !moves_along[object] {
                 self.matching.remove(object);
                 continue;
             }
@@ -127,6 +145,20 @@ impl Decider<'_> {
                 self.matching.pair(object, MatchedChange { doubt: list_doubts[list(object)], ..slot });
             }
         }
+    }
+
+    /// Per object, whether its module instance shifts in a list that keeps some object. Dropping its pair could break that chain.
+    fn moving_along(&self, next: &NextPlan) -> Vec<bool> {
+        let mut is_helped = vec![false; self.shifted.len()];
+        for (object, slot) in self.matching.pairs() {
+            if let Some(instance) = &self.shifted[object] {
+                is_helped[instance.list] |= next.kept[slot.change].is_some();
+            }
+        }
+        self.shifted
+            .iter()
+            .map(|instance| instance.as_ref().is_some_and(|each| is_helped[each.list]))
+            .collect()
     }
 
     /// The lists whose shifts keep a deleted object and displace none, as after an insertion among keys that contain an index.
@@ -166,7 +198,13 @@ impl Decider<'_> {
             }
         }
 
+        let moves_along = self.moving_along(predicted);
         for (object, slot) in self.matching.pairs().into_iter().filter(|(object, _)| !is_kept(*object)) {
+            let is_shifted_candidate = self.shifted[object].is_some() && slot.doubt.is_some();
+            if moves_along[object] || is_shifted_candidate {
+                continue;
+            }
+
             let is_shift = self.kind(object, slot.change) == MoveKind::Shift;
             let mut parents = best_case.kept[slot.change].iter().flat_map(|kept| &kept.parents);
             let is_waiting = parents.any(|(_, parent)| predicted.kept[*parent].is_none());
@@ -207,7 +245,10 @@ impl Decider<'_> {
         let kind = self.kind(object, slot.change);
         let edit = match (kind, external) {
             (MoveKind::Adopt, _) => old.address.clone(),
-            (MoveKind::Shift, _) => old.name.clone(),
+            (MoveKind::Shift, _) => match &self.shifted[object] {
+                Some(instance) => without_instances(&instance.addresses.from),
+                None => old.name.clone(),
+            },
             _ if from.module != to.module => {
                 let (from, to) = differing_modules(&from.module, &to.module);
                 format!("{}\n{}", without_instances(&from), without_instances(&to))
@@ -379,13 +420,21 @@ impl Decider<'_> {
         let is_source_declared = self.is_source_declared(members[0], first.change);
         let may_cross_providers =
             members.iter().any(|object| changes[*object].terraform.has_several_provider_configurations);
+        let may_cancel_rotation = members.iter().any(|object| {
+            let slot = self.matching.slot_of(*object).and_then(|slot| self.objects.get(slot));
+            self.objects.get(*object).zip(slot).is_some_and(|(object, slot)| may_be_rotation(object, slot))
+        });
 
         let mut moves = Vec::new();
         let mut written = Index::default();
         for object in members.iter().copied() {
             let slot = self.matching.destination[object]?.change;
+            let direct =
+                AddressMove { from: changes[object].address.clone(), to: changes[slot].address.clone() };
             let object_moves = match &self.wholes[object] {
-                _ if kind == MoveKind::Shift => Vec::new(),
+                _ if kind == MoveKind::Shift => {
+                    vec![self.shifted[object].as_ref().map_or(direct, |instance| instance.addresses.clone())]
+                }
                 Some(whole) => vec![whole.clone()],
                 // Only a command can make this move. It acts on the state, where the plan's own moves are not
                 // made yet, so start from the previous address.
@@ -393,13 +442,7 @@ impl Decider<'_> {
                     let from = changes[object].previous_address.as_ref().unwrap_or(&changes[object].address);
                     vec![AddressMove { from: from.clone(), to: changes[slot].address.clone() }]
                 }
-                None => {
-                    let direct = AddressMove {
-                        from: changes[object].address.clone(),
-                        to: changes[slot].address.clone(),
-                    };
-                    [vec![direct], self.blocks.implied(object, slot)].concat()
-                }
+                None => [vec![direct], self.blocks.implied(object, slot)].concat(),
             };
 
             for each in &object_moves {
@@ -413,7 +456,7 @@ impl Decider<'_> {
         }
 
         let OrderedMoves { moves, displaced } = if kind == MoveKind::Shift {
-            ordered_moves(self.objects, &self.matching, &members)
+            ordered_moves(&moves, &|address| self.blocks.is_occupied(&changes[members[0]], address))
         } else {
             OrderedMoves { moves, displaced: Vec::new() }
         };
@@ -422,6 +465,7 @@ impl Decider<'_> {
             doubt: first.doubt,
             is_source_declared,
             may_cross_providers,
+            may_cancel_rotation,
             members,
             moves,
             avoids: 0,

@@ -1,10 +1,7 @@
 //! Orders the moves within shifted lists so that each destination is free.
 
 use super::blocks::without_last_key;
-use super::matching::Matching;
-use super::objects::Objects;
-use crate::plan::trace::id::ChangeId;
-use crate::schema::{Action, AddressMove};
+use crate::schema::AddressMove;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Moves in the order to apply them.
@@ -15,90 +12,84 @@ pub struct OrderedMoves {
     pub displaced: Vec<String>,
 }
 
-/// `members` must include every object of their lists that moves.
-pub fn ordered_moves(objects: &Objects, matching: &Matching, members: &[ChangeId]) -> OrderedMoves {
-    let mut order = MoveOrder {
-        objects,
-        matching,
-        ordered: OrderedMoves::default(),
-        moved: BTreeSet::new(),
-        removed_counts: BTreeMap::new(),
-    };
+/// `shifts` must have every move of their lists, whose elements are objects or module instances.
+/// `is_occupied` tests whether the state has an address.
+pub fn ordered_moves(shifts: &[AddressMove], is_occupied: &dyn Fn(&str) -> bool) -> OrderedMoves {
+    let mut order = MoveOrder::default();
+    for AddressMove { from, to } in shifts {
+        order.origins.insert(to.clone(), from.clone());
+        order.pending.insert(from.clone());
+    }
 
     // First order the chains. Each starts with a move into an index that is new or whose object is removed.
-    let slots = members.iter().filter_map(|object| matching.slot_of(*object));
-    for free in slots.filter(|slot| matching.destination[*slot].is_none()) {
-        order.chain_moves(free);
+    let starts: Vec<&AddressMove> =
+        shifts.iter().filter(|shift| !order.pending.contains(&shift.to)).collect();
+    for AddressMove { to, .. } in starts {
+        if is_occupied(to) {
+            order.displace(to);
+        }
+        order.fill(to);
     }
 
     // The remaining objects form cycles, such as two that trade places.
-    for first in members {
-        order.cycle_moves(*first);
+    for AddressMove { from, .. } in shifts {
+        order.break_cycle(from);
     }
     order.ordered
 }
 
-struct MoveOrder<'o, 'p> {
-    objects: &'o Objects<'p>,
-    matching: &'o Matching,
+#[derive(Default)]
+struct MoveOrder {
+    /// By address, where its new object comes from.
+    origins: BTreeMap<String, String>,
+    /// The addresses whose objects have yet to move.
+    pending: BTreeSet<String>,
     ordered: OrderedMoves,
-    moved: BTreeSet<ChangeId>,
     /// How many objects have been moved aside to each address.
     removed_counts: BTreeMap<String, usize>,
 }
 
-impl MoveOrder<'_, '_> {
-    /// Fills a slot, then the slot that this vacates, and so on.
-    fn chain_moves(&mut self, free: ChangeId) {
-        if self.objects.action(free) != Some(Action::Create) {
-            self.displace(free);
+impl MoveOrder {
+    /// Fills an address, then the address that this vacates, and so on. Returns the one that is left free.
+    fn fill(&mut self, free: &str) -> String {
+        let mut free = free.to_owned();
+        while let Some(origin) = self.origins.get(&free).cloned()
+            && self.pending.remove(&origin)
+        {
+            self.push(&origin, free);
+            free = origin;
         }
-
-        let mut slot = free;
-        while let Some(origin) = self.matching.origin[slot] {
-            self.push(self.address(origin.change), self.address(slot));
-            self.moved.insert(origin.change);
-            slot = origin.change;
-        }
+        free
     }
 
-    /// Parks the first object at a temporary address, so that its slot starts a chain.
-    fn cycle_moves(&mut self, first: ChangeId) {
-        let parked = self.aside(first, "aside");
-
-        let mut slot = first;
-        while let Some(origin) = self.matching.origin[slot]
-            && self.moved.insert(origin.change)
-        {
-            if slot == first {
-                self.push(self.address(first), parked.clone());
-            }
-            let from = if origin.change == first { parked.clone() } else { self.address(origin.change) };
-            self.push(from, self.address(slot));
-            slot = origin.change;
+    /// Parks an object at a temporary address, so that its own starts a chain.
+    fn break_cycle(&mut self, first: &str) {
+        if !self.pending.remove(first) {
+            return;
         }
+
+        let parked = aside(first, "aside");
+        self.push(first, parked.clone());
+        let last = self.fill(first);
+        self.push(&parked, last);
     }
 
     /// Moves a removed object out of its slot.
-    fn displace(&mut self, object: ChangeId) {
-        let address = self.aside(object, "removed");
+    fn displace(&mut self, object: &str) {
+        let address = aside(object, "removed");
         let count = self.removed_counts.entry(address.clone()).or_default();
         *count += 1;
 
         let to = if *count > 1 { format!("{address}{count}") } else { address };
-        self.push(self.address(object), to);
-        self.ordered.displaced.push(self.address(object));
+        self.push(object, to);
+        self.ordered.displaced.push(object.to_owned());
     }
 
-    fn push(&mut self, from: String, to: String) {
-        self.ordered.moves.push(AddressMove { from, to });
+    fn push(&mut self, from: &str, to: String) {
+        self.ordered.moves.push(AddressMove { from: from.to_owned(), to });
     }
+}
 
-    fn address(&self, change: ChangeId) -> String {
-        self.objects.changes()[change].address.clone()
-    }
-
-    fn aside(&self, change: ChangeId, suffix: &str) -> String {
-        format!("{}_{suffix}", without_last_key(&self.address(change)))
-    }
+fn aside(address: &str, suffix: &str) -> String {
+    format!("{}_{suffix}", without_last_key(address))
 }

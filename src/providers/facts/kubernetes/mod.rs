@@ -8,6 +8,7 @@ mod kinds;
 mod live_values;
 mod merging;
 mod metadata;
+mod selector;
 
 use super::stated_type::StatedType;
 use super::table::{Attribute, Trait, TypeFacts};
@@ -21,6 +22,7 @@ use live_values::{KeyedList, LiveOnlyValues};
 pub use metadata::{added_namespace, is_autonamed, namespace_of};
 use resource_diff::rules::{EqualityWord, Rules, Scope, Term, Word};
 use resource_diff::syntax::cursor::Cursor;
+pub use selector::unmatched_labels;
 use std::collections::BTreeMap;
 
 /// The table's entry for any other kind. It covers only the metadata.

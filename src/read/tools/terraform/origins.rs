@@ -36,7 +36,7 @@ pub fn traces(module: &Module, resource: Cursor, variables: Option<Cursor>) -> V
         traces.push(tracer.trace);
     }
 
-    let origins = repetition(module, resource, variables);
+    let origins = repetition(module, resource.get("for_each_expression"), variables);
     if !origins.is_empty() {
         traces.push(AttributeTrace {
             attribute: "for_each".to_owned(),
@@ -47,21 +47,32 @@ pub fn traces(module: &Module, resource: Cursor, variables: Option<Cursor>) -> V
     traces
 }
 
-/// Traces the `for_each` of a block in `module`.
-fn repetition(module: &Module, block: Cursor, variables: Option<Cursor>) -> Vec<TracedOrigin> {
+/// Traces the `for_each` or `count` expression of a block in `module`.
+fn repetition(module: &Module, expression: Option<Cursor>, variables: Option<Cursor>) -> Vec<TracedOrigin> {
     let mut tracer = Tracer { trace: AttributeTrace::default(), variables, followed: 0 };
-    tracer.expression(
-        module,
-        &block.get("for_each_expression").map(references).unwrap_or_default(),
-        None,
-        true,
-    );
+    tracer.expression(module, &expression.map(references).unwrap_or_default(), None, true);
     tracer.trace.origins
+}
+
+/// The variables of the root module that have their default value.
+fn defaulted(root: &Module, variables: Option<Cursor>) -> Vec<String> {
+    // The two values are at different depths, so they differ in indentation if the plan is formatted.
+    let compact = |value: Cursor| value.json().lines().map(str::trim_start).collect::<String>();
+    let has_default = |name: &str, declared: Cursor| {
+        let value = variables.and_then(|all| all.get(name)?.get("value"));
+        declared.get("default").zip(value).is_some_and(|(default, value)| compact(default) == compact(value))
+    };
+
+    let declared = root.cursor.members_of("variables");
+    declared.filter(|(name, each)| has_default(name, *each)).map(|(name, _)| format!("var.{name}")).collect()
 }
 
 /// Traces every input that a module is given, and those that it gives to the modules that it calls.
 pub fn inputs(module: &Module, variables: Option<Cursor>) -> ModuleInputs {
     let mut inputs = own_inputs(module, variables);
+    if module.calls.is_none() {
+        inputs.defaulted = defaulted(module, variables);
+    }
     if module.external().is_none() {
         for (name, call) in module.cursor.members_of("module_calls") {
             let inner = module.inner(&name, WantedInstance::Any, call, call.get("module").unwrap_or(call));
@@ -83,7 +94,8 @@ fn own_inputs(module: &Module, variables: Option<Cursor>) -> ModuleInputs {
     }
 
     if let Some((caller, call)) = module.calls {
-        inputs.repetition = repetition(caller, call, variables);
+        let expression = call.get("for_each_expression").or_else(|| call.get("count_expression"));
+        inputs.repetition = repetition(caller, expression, variables);
         let value = Some(EditSource::new(EditSourceKind::Module, &inputs.module, ""));
         inputs.call = Some(TracedOrigin {
             value,
