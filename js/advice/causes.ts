@@ -69,7 +69,7 @@ export const CAUSES = {
   ModuleRemoved: ({ module }) => ({ text: `Restore ${code(module)} in the configuration.` }),
   InstancesRemoved: ({ sources, defaulted }) => {
     const undo = `undo the change to ${sources.map(nameOf).join(" or ")}`;
-    if (defaulted.length === 0) return { text: `${capitalize(undo)}.` };
+    if (defaulted.length === 0) return { text: `${capitalize(undo)}, or to the expression that uses it.` };
 
     const values = defaulted.length === 1 ? "has its default value" : "have their default values";
     return {

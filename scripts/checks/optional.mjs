@@ -19,6 +19,7 @@ const CHECKS = {
     "terraform/advice",
     "terraform/causes",
     "terraform/replan",
+    "terraform/module-instances",
     "terraform/mismatches/run",
   ),
   pulumi: withRealTool("pulumi/run"),

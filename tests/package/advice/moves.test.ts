@@ -78,6 +78,17 @@ test.each(replans)("scenario $seed gets the moves that Terraform confirmed", ({ 
   expect([stepsOf(report), predictedBy(report)]).toEqual([steps, avoided]);
 });
 
+const instanceEdits: { name: string; inputs: Omit<Replan, "seed">[] }[] = JSON.parse(
+  String(readPlan("moves/module-instances.json")),
+);
+
+test.each(instanceEdits)("$name gets the moves that Terraform confirmed", ({ inputs }) => {
+  for (const { plan, steps, avoided } of inputs) {
+    const report = review(plan);
+    expect([stepsOf(report), predictedBy(report)]).toEqual([steps, avoided]);
+  }
+});
+
 describe("small plans", () => {
   const typeOf = (address: string) =>
     JSON.stringify(
@@ -155,6 +166,35 @@ describe("small plans", () => {
       { moves: [], avoided: 0 },
     ],
     [
+      "members that lead to different instances do not move",
+      [
+        ...renamed('module.m["a"].aws_sqs_queue.in', 'module.m["x"].aws_sqs_queue.in', { name: "orders-in" }),
+        ...renamed('module.m["a"].aws_sqs_queue.out', 'module.m["y"].aws_sqs_queue.out', {
+          name: "orders-out",
+        }),
+        ...renamed('module.m["b"].aws_sqs_queue.in', 'module.m["y"].aws_sqs_queue.in', { name: "emails-in" }),
+        ...renamed('module.m["b"].aws_sqs_queue.out', 'module.m["x"].aws_sqs_queue.out', {
+          name: "emails-out",
+        }),
+      ],
+      NOTHING,
+    ],
+    [
+      "an instance that is split keeps the moves of its members",
+      [
+        ...renamed('module.m["a"].aws_sqs_queue.in', 'module.m["x"].aws_sqs_queue.in', { name: "orders-in" }),
+        ...renamed('module.m["a"].aws_sqs_queue.out', 'module.m["y"].aws_sqs_queue.out', {
+          name: "orders-out",
+        }),
+      ],
+      {
+        moves: [
+          'module.m["a"].aws_sqs_queue.in > module.m["x"].aws_sqs_queue.in',
+          'module.m["a"].aws_sqs_queue.out > module.m["y"].aws_sqs_queue.out',
+        ],
+      },
+    ],
+    [
       "a label that names another item is no conversion to for_each",
       renamed(
         "aws_ebs_volume.x[0]",
@@ -190,10 +230,7 @@ describe("small plans", () => {
         change("module.m[1].aws_sqs_queue.x", ["delete"], ORDERS, null),
       ],
       {
-        moves: [
-          "module.m[0].aws_sqs_queue.x > module.m[0].aws_sqs_queue.x_removed",
-          "module.m[1].aws_sqs_queue.x > module.m[0].aws_sqs_queue.x",
-        ],
+        moves: ["module.m[0] > module.m_removed", "module.m[1] > module.m[0]"],
         avoided: 1,
       },
     ],
