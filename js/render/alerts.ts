@@ -4,15 +4,15 @@ import { meets } from "../gate/conditions.js";
 import { obstaclesOf } from "../gate/evaluate.js";
 import { type GateRequest, unsupportedCondition } from "../gate/obstacles.js";
 import type { Diagnostic } from "../generated/types.js";
-import type { PlainPlan, Plan } from "../model/report.js";
+import type { PlainPlan, Plan, Resource } from "../model/report.js";
 import { isPlan } from "../model/resources.js";
 import { capitalize, pluralize, withNamedCharacters, withPeriod } from "../text/strings.js";
 import { diagnosticRows } from "../view/diagnostics.js";
-import { nameList } from "../view/plan/resource/labels.js";
+import { actionLabel, displayName } from "../view/plan/resource/labels.js";
 import { shownDiagnostics } from "../view/plan/summary/fragment.js";
 import { planSummary } from "../view/plan/summary/summary.js";
-import { fromMarkup, plainText } from "../view/rich-text.js";
-import type { RichText, ViewOptions } from "../view/types.js";
+import { code, fromMarkup, plainText, rich } from "../view/rich-text.js";
+import type { PlanAlert, RichText, ViewOptions } from "../view/types.js";
 
 /**
  * A statement about a whole plan. Its text can contain user input, so never insert it as HTML or Markdown.
@@ -20,7 +20,7 @@ import type { RichText, ViewOptions } from "../view/types.js";
 export interface Alert {
   level: "danger" | "warning" | "note";
   text: string;
-  /** Further lines, such as the resources concerned. */
+  /** Further lines. Together with `text`, they name every resource that the alert concerns. */
   details: string[];
 }
 
@@ -45,10 +45,23 @@ export function toAlerts(plan: PlainPlan): Alert[] {
 
 function summaryAlerts(plan: PlainPlan): Alert[] {
   const summary = planSummary(plan, GATED);
-  const alerts = summary.alerts.map(({ level, text, details }) => alertOf(level, text, details));
+  const byId = new Map(plan.resources.map((resource) => [resource.id, resource]));
+  const alerts = summary.alerts.map((alert) =>
+    alertOf(alert.level, alert.text, [...alert.details, ...unnamedIn(alert, byId).map(resourceLine)]),
+  );
   if (summary.unread) alerts.push(alertOf("warning", summary.unread));
   return alerts;
 }
+
+/** The resources that a printed alert only counts. */
+function unnamedIn({ text, details, concerned }: PlanAlert, byId: ReadonlyMap<number, Resource>): Resource[] {
+  const spans = [text, ...details].flat().filter((part) => typeof part !== "string");
+  const names = new Set(spans.map((span) => span.code));
+  return concerned.flatMap((id) => byId.get(id) ?? []).filter((each) => !names.has(displayName(each)));
+}
+
+const resourceLine = (resource: Resource): RichText =>
+  rich`${code(displayName(resource))} (${actionLabel(resource)})`;
 
 function diagnosticAlerts(plan: PlainPlan): Alert[] {
   const { items, omitted } = diagnosticRows(shownDiagnostics(plan, GATED), GATED);
@@ -75,7 +88,7 @@ function gateAlerts(plan: Plan): Alert[] {
   const stateful = plan.resources.filter((resource) => meets(resource, "stateful"));
   if (stateful.length > 0) {
     const text = `Stored data may be affected in ${pluralize(stateful.length, "resource")}.`;
-    return [alertOf("warning", [text], [nameList(stateful)])];
+    return [alertOf("warning", [text], stateful.map(resourceLine))];
   }
 
   // Skip the obstacle of missing rules, because a saved plan does not record whether it had any.

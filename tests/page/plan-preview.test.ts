@@ -47,6 +47,12 @@ test("a replaced database has its warning, and no routine rows", async () => {
   expect(await textsOf(page, "article tr")).toMatchSnapshot();
 });
 
+test("a saved report shows what its plan does", async () => {
+  const ofPlan = await textsOf(await open(DATABASE), "#counts, #alerts section, article");
+  const page = await open(JSON.stringify(review(DATABASE, { facts })));
+  expect(await textsOf(page, "#counts, #alerts section, article")).toEqual(ofPlan);
+});
+
 test("a retained database has a warning too, although it loses no data", async () => {
   const page = await open(readFileSync("examples/tool-plan.json"));
   expect(await textsOf(page, ".danger b")).toEqual(["Data is not copied from 1 resource."]);

@@ -38,5 +38,5 @@ export function exportAlert({ name, exportsInUse = [] }: Stack): PlanAlert {
   });
 
   const text = rich`The update of ${code(name)} fails while its export is in use.`;
-  return { kind: "obstacle", level: "warning", text, details, resources: [] };
+  return { kind: "obstacle", level: "warning", text, details, resources: [], concerned: [] };
 }

@@ -6,7 +6,7 @@ import { compare, gate, type Plan, review, reviewStacks, toAlerts, toText } from
 import { facts } from "whyreplace/provider-facts";
 import { plansIn, readPlan } from "../../support/corpus.js";
 import { planFormats } from "../../support/plan-formats.js";
-import { planOf, replaced } from "../../support/plans.js";
+import { planOf, replaced, updated } from "../../support/plans.js";
 import { RISKY_CHANGES } from "../../support/risky-plans.js";
 import { sample } from "../../support/sampling.js";
 
@@ -99,7 +99,7 @@ describe.each([...Object.entries(WARNED), ...OTHERS])("%s", (_, makePlan) => {
     }));
     const printed = printedAlerts(report);
     type Statement = (typeof printed)[number];
-    const isSame = (a: Statement, b: Statement) => a.level === b.level && a.content.endsWith(b.content);
+    const isSame = (a: Statement, b: Statement) => a.level === b.level && a.content.includes(b.content);
 
     expect(printed.filter((each) => !given.some((alert) => isSame(alert, each)))).toEqual([]);
 
@@ -129,6 +129,20 @@ test.each(Object.entries(WARNED))("the wording for %s", (_, makePlan) => {
   const plan = makePlan();
   expect(warns(plan)).toBe(true);
   expect(toAlerts(plan)).toMatchSnapshot();
+});
+
+test("every resource that an alert concerns is named once, after the printed details", () => {
+  const databases = [..."abcde"].map((name) =>
+    replaced(`aws_dynamodb_table.${name}`, "hash_key", '"a"', '"b"'),
+  );
+  const exposed = [..."abcde"].map((name) =>
+    updated(`aws_db_instance.${name}`, '{"publicly_accessible": false}', '{"publicly_accessible": true}'),
+  );
+  const alerts = toAlerts(reviewed(planOf([...databases, ...exposed])));
+
+  const named = alerts.map(({ text, details }) => [text, ...details].join().match(/aws_\w+\.\w/g));
+  expect(named).toEqual([databases, exposed].map((changes) => changes.map(({ address }) => address)));
+  expect(alerts).toMatchSnapshot();
 });
 
 test("a harmless update has no alert", () => {

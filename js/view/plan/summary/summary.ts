@@ -29,6 +29,7 @@ import { detachedPolicies } from "./attachments.js";
 import { isShownAsFragment, quietFormOf } from "./fragment.js";
 import { protectionFacts } from "./protections.js";
 import { withoutUntyped } from "./quiet-form.js";
+import type { RiskStatement } from "./risk-statement.js";
 import { RISK_KINDS, type RiskKind, type Risks, risksOf } from "./risks.js";
 import { actionTotals, arePast, headlineOf, headlineTotals, otherChanges } from "./totals.js";
 
@@ -76,9 +77,7 @@ export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanS
       ...(isComplete || isFragment || namesGaps ? [] : [incompleteAlert(report)]),
       ...deploymentAlerts(report),
       ...riskAlerts(changes, risks, isComplete, options, report.stacks),
-      ...protectionFacts(report.stacks, report.resources).map(({ text }) =>
-        planAlert("security", "warning", text),
-      ),
+      ...protectionFacts(report.stacks, report.resources).map((fact) => securityAlert("warning", fact)),
       ...(caveat ? [planAlert("prediction", "note", [caveat])] : []),
     ],
     remarks: riskRemarks(quiet ? withoutUntyped(risks) : risks, options),
@@ -99,13 +98,15 @@ export const dataLossCounts = (changes: readonly Resource[]): PlanSummary["dataL
   possible: sumBy(changes, ({ impact }) => Number(impact.dataLoss === "possible")),
 });
 
-export const planAlert = (kind: PlanAlert["kind"], level: PlanAlert["level"], text: RichText): PlanAlert => ({
-  kind,
-  level,
-  text,
-  details: [],
-  resources: [],
-});
+export const planAlert = (
+  kind: PlanAlert["kind"],
+  level: PlanAlert["level"],
+  text: RichText,
+  concerned: readonly Resource[] = [],
+): PlanAlert => ({ kind, level, text, details: [], resources: [], concerned: concerned.map(({ id }) => id) });
+
+const securityAlert = (level: PlanAlert["level"], { text, resources }: RiskStatement): PlanAlert =>
+  planAlert("security", level, text, resources);
 
 function incompleteAlert(report: PlainPlan): PlanAlert {
   const { stacks, diagnostics } = report;
@@ -164,9 +165,7 @@ export function riskAlerts(
     const [alert, resources] = [DATA_ALERTS[risk], risks.get(risk)];
     if (alert === undefined || resources === undefined || (risk === "unknown" && !gated)) continue;
     alerts.push({
-      kind: alert.kind,
-      level: alert.level,
-      text: alert.describe(resources),
+      ...planAlert(alert.kind, alert.level, alert.describe(resources), resources),
       ...impactDetails(risk === "standing" ? resources.filter(({ atStake }) => atStake !== null) : resources),
     });
   }
@@ -175,15 +174,17 @@ export function riskAlerts(
   // A stateful resource can lack an alert, as one whose data is reattached does, so ask the gate's test too.
   const isStateless = seemsStateless && !changes.some((change) => meets(change, "stateful"));
 
-  alerts.push(...detachedPolicies(risks).map(({ text }) => planAlert("security", "warning", text)));
+  alerts.push(...detachedPolicies(risks).map((fact) => securityAlert("warning", fact)));
 
   const weakening = risks.get("security");
-  if (weakening)
-    alerts.push(planAlert("security", "warning", rich`May weaken security: ${weakeningText(weakening)}.`));
+  if (weakening) {
+    const text = rich`May weaken security: ${weakeningText(weakening)}.`;
+    alerts.push(planAlert("security", "warning", text, weakening));
+  }
 
   return [
     ...alerts,
-    ...securityFacts(risks).map(({ text }) => planAlert("security", "note", text)),
+    ...securityFacts(risks).map((fact) => securityAlert("note", fact)),
     ...avoidableAlerts(risks.get("destruction") ?? []),
     ...(isStateless ? [planAlert("stateless", "note", ["No known stateful resources are destroyed."])] : []),
   ];
@@ -306,11 +307,11 @@ export const looksAvoidable = (resource: Resource): boolean =>
   modifiesObject(resource) && isAvoidable(resource);
 
 function avoidableAlerts(destructive: readonly Resource[]): PlanAlert[] {
-  const count = destructive.filter(looksAvoidable).length;
+  const avoidable = destructive.filter(looksAvoidable);
+  const count = avoidable.length;
   if (count === 0) return [];
   const share = count === destructive.length ? "" : `${count} of `;
   const changes = pluralize(destructive.length, "destructive change");
-  return [
-    planAlert("avoidable", "note", rich`${share}${changes} ${count === 1 ? "looks" : "look"} avoidable.`),
-  ];
+  const text = rich`${share}${changes} ${count === 1 ? "looks" : "look"} avoidable.`;
+  return [planAlert("avoidable", "note", text, avoidable)];
 }
