@@ -8,6 +8,8 @@ use json_diff::diff::{self, DocumentRefs, ListMode};
 use json_diff::json::{self, Document, Limits, NodeKind, quoted};
 use json_diff::kinds::Dialect;
 use json_diff::path::{Path, Step};
+use json_diff::sort::Gather;
+use resource_diff::syntax::UNQUOTED;
 use resource_diff::syntax::cursor::Cursor;
 
 /// Deeper edits are not applied. The limit bounds recursion.
@@ -15,7 +17,7 @@ const MAX_DEPTH: usize = 200;
 
 pub fn apply(documents: &Documents, edits: &PathEdits) -> Option<String> {
     let is_lossy =
-        |document: &Document| parsing::has_omissions(document) || parsing::has_annotations(document);
+        |document: &Document| parsing::has_omissions(document) || parsing::has_class_names(document);
     let is_too_deep = edits.keys().any(|path| path.0.len() > MAX_DEPTH);
     let is_partial = documents.excerpt.is_some() || is_lossy(&documents.old) || is_lossy(&documents.new);
     if edits.is_empty() || is_too_deep || is_partial {
@@ -23,21 +25,38 @@ pub fn apply(documents: &Documents, edits: &PathEdits) -> Option<String> {
     }
     let (root, source) = (Cursor::root(&documents.new), documents.new.source());
     let json = JsonEditor { text: source.text(), edits }.edited_json(root, &[]);
+    let is_ambiguous = parsing::is_ambiguous(&documents.old) || parsing::is_ambiguous(&documents.new);
+    let has_unquoted = is_ambiguous && json.contains(UNQUOTED);
     let Some(input) = source.original() else {
-        return Some(edited(source.text(), &[(root.range(), json)]).0);
+        return (!has_unquoted).then(|| edited(source.text(), &[(root.range(), json)]).0);
     };
-    let in_place = edit_in_place(input.text(), &documents.new, edits);
-    if in_place.as_ref().is_some_and(|text| have_same_value(text, &json)) {
+
+    let as_written = |json: &String| if has_unquoted { with_bare_scalars(json) } else { json.clone() };
+    let written = edits.iter().map(|(path, json)| (path.clone(), json.as_ref().map(as_written)));
+    let in_place = edit_in_place(input.text(), &documents.new, &written.gather());
+    let expected = if has_unquoted { json.replace(UNQUOTED, "") } else { json.clone() };
+    if in_place.as_ref().is_some_and(|text| have_same_value(text, &expected)) {
         return in_place;
     }
 
     // The fallback is to print JSON. Give up if New has a value such as `no` or `0400`: JSON would settle its
     // type, on which YAML parsers disagree.
-    if parsing::is_ambiguous(&documents.new) {
+    if has_unquoted || parsing::is_ambiguous(&documents.new) {
         return None;
     }
     let document = json::read(json.into_bytes(), Limits::default()).ok()?;
     Some(indented(Cursor::root(&document), 0) + "\n")
+}
+
+/// Turns each `"0644 (unquoted)"` back into `0644`, which makes the JSON a value in YAML.
+fn with_bare_scalars(json: &str) -> String {
+    let (mut yaml, mut rest) = (String::new(), json);
+    while let Some((annotated, after)) = rest.split_once(UNQUOTED) {
+        let (before, scalar) = annotated.rsplit_once('"').unwrap_or_default();
+        yaml.extend([before, scalar]);
+        rest = after.strip_prefix('"').unwrap_or(after);
+    }
+    yaml + rest
 }
 
 /// JSON with one member or element on each line. Numbers and strings stay as they are written.

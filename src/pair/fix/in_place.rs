@@ -10,7 +10,8 @@
 //! caller reads it again.
 
 use crate::read::edited;
-use json_diff::json::{Document, Source, quoted};
+use crate::read::parsing::written_range;
+use json_diff::json::{Document, quoted};
 use json_diff::path::{Path, Step};
 use json_diff::sort::Order;
 use resource_diff::syntax::cursor::Cursor;
@@ -22,7 +23,7 @@ pub type PathEdits = BTreeMap<Path, Option<String>>;
 
 /// `document` was converted from `text`. Returns `None` if the edits have no separate places in that text.
 pub fn edit_in_place(text: &str, document: &Document, edits: &PathEdits) -> Option<String> {
-    let mut editor = TextEditor { text, converted: document.source(), edits, replacements: Vec::new() };
+    let mut editor = TextEditor { text, edits, replacements: Vec::new() };
     editor.value(Cursor::root(document), None, &[])?;
 
     let mut replacements = editor.replacements;
@@ -56,7 +57,6 @@ pub fn added_members<'e>(edits: &'e PathEdits, mapping: Cursor, steps: &[Step]) 
 
 struct TextEditor<'e> {
     text: &'e str,
-    converted: &'e Source,
     edits: &'e PathEdits,
     replacements: Vec<(Range<usize>, String)>,
 }
@@ -91,7 +91,7 @@ impl TextEditor<'_> {
         let mut members = Vec::new();
         for (key, value) in mapping.entries() {
             let path = Path([steps, &[Step::Key(key.text()?)]].concat());
-            let range = self.range_of(key)?.start..self.range_of(value)?.end;
+            let range = written_range(key)?.start..written_range(value)?.end;
             let mut is_removed = self.edits.get(&path) == Some(&None);
             if !is_removed {
                 self.value(value, Some(key), &path.0)?;
@@ -107,15 +107,15 @@ impl TextEditor<'_> {
             return self.replace(mapping, own_key, &format!("{{{}}}", added.join(", ")));
         }
 
-        let is_flow = self.text[self.range_of(mapping)?].starts_with('{');
+        let is_flow = self.text[written_range(mapping)?].starts_with('{');
         self.insert(&added, members[0].range.start, is_flow);
         self.remove(&members, is_flow)
     }
 
     fn replace(&mut self, value: Cursor, key: Option<Cursor>, json: &str) -> Option<()> {
-        let range = self.range_of(value)?;
+        let range = written_range(value)?;
         let replacement = match key {
-            Some(key) => (self.range_of(key)?.end..range.end, format!(": {json}")),
+            Some(key) => (written_range(key)?.end..range.end, format!(": {json}")),
             None => (range, json.to_owned()),
         };
         self.replacements.push(replacement);
@@ -152,14 +152,6 @@ impl TextEditor<'_> {
             self.replacements.push((removed, String::new()));
         }
         Some(())
-    }
-
-    /// The position of a key or value in the text.
-    fn range_of(&self, node: Cursor) -> Option<Range<usize>> {
-        let span = node.span();
-        let [start, end] =
-            [span.start, span.end].map(|offset| self.converted.original_offset(offset) as usize);
-        Some(start..start + self.text.get(start..end)?.trim_end().len())
     }
 
     fn line_end(&self, offset: usize) -> usize {

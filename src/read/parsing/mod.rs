@@ -21,7 +21,8 @@ use annotation::CLASS_KEY;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, Limits, Origin, ParseFailure, Source};
 use json_diff::pulumi_value;
-use resource_diff::syntax::{Annotations, JsonWriter, UNQUOTED, yaml};
+use resource_diff::syntax::cursor::Cursor;
+use resource_diff::syntax::{Annotations, JsonWriter, yaml};
 use std::ops::Range;
 use unquoted::UnquotedScalars;
 
@@ -153,10 +154,16 @@ pub fn is_ambiguous(document: &Document) -> bool {
     document.problems().iter().any(|problem| problem.code == Code::YamlAmbiguous)
 }
 
-/// Whether a document has the annotations that [`disambiguate`] adds.
-pub fn has_annotations(document: &Document) -> bool {
-    let json = document.raw(document.root());
-    document.source().original().is_some() && (json.contains(UNQUOTED) || json.contains(CLASS_KEY))
+/// Whether a document has the class names that [`disambiguate`] adds.
+pub fn has_class_names(document: &Document) -> bool {
+    document.source().original().is_some() && document.raw(document.root()).contains(CLASS_KEY)
+}
+
+/// The position of a key or value in the text from which its document was converted.
+pub fn written_range(node: Cursor) -> Option<Range<usize>> {
+    let (source, span) = (node.location().0.source(), node.span());
+    let [start, end] = [span.start, span.end].map(|offset| source.original_offset(offset) as usize);
+    Some(start..start + source.original()?.text().get(start..end)?.trim_end().len())
 }
 
 fn is_literal(text: &str, language: Option<&str>) -> bool {
