@@ -14,7 +14,7 @@
 //! | `yaml_types` | Which types does a known tool give to the scalars of its YAML? |
 //! | `align` | Which wrappers and spellings keep two documents from being compared key by key? |
 //!
-//! `rule_edits` is not a stage: it lists and edits the rules in the text of a rule set.
+//! `rule_edits` and `rule_layout` are not stages: they list and edit the rules in the text of a rule set.
 
 pub mod align;
 pub mod dispatch;
@@ -23,6 +23,7 @@ mod labeled;
 pub mod objects;
 pub mod parsing;
 pub mod rule_edits;
+pub mod rule_layout;
 pub mod sides;
 mod tools;
 pub mod yaml_types;

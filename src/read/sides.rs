@@ -3,9 +3,10 @@
 use super::dispatch;
 use super::labeled::labeled_sides;
 use super::parsing;
+use super::tools::custom::printed_diff;
 use super::tools::pulumi::urn;
 use super::tools::terraform::lone_change::is_change;
-use crate::schema::Confidence;
+use crate::schema::{Confidence, Format};
 use json_diff::json::Limits;
 use resource_diff::syntax::cursor::Cursor;
 use serde::Serialize;
@@ -35,17 +36,24 @@ pub struct BothSides {
 }
 
 /// Returns the two sides of a custom resource event, of an object with `before` and `after`, `olds` and `news` or `old` and
-/// `new`, or of text that labels them `old` and `new`.
+/// `new`, of text that labels them `old` and `new`, or of a log with two printed objects.
 ///
 /// Terraform's `change` object is read as a plan instead, because its sides would lose their marks.
 pub fn split_sides(input: Vec<u8>) -> Option<BothSides> {
-    let labeled = std::str::from_utf8(&input).ok().and_then(labeled_sides).map(|[old, new]| BothSides {
+    let text = std::str::from_utf8(&input).unwrap_or_default();
+    let written = labeled_sides(text).or_else(|| logged_sides(text)).map(|[old, new]| BothSides {
         old: old.to_owned(),
         new: new.to_owned(),
         r#type: None,
         has_old_inputs: false,
     });
-    members_of(input).or_else(|| labeled.filter(BothSides::are_resources))
+    members_of(input).or_else(|| written.filter(BothSides::are_resources))
+}
+
+/// A plan can contain two objects too, so they count only if the text is read as a log.
+fn logged_sides(text: &str) -> Option<[&str; 2]> {
+    let sides = printed_diff::written_sides(text)?;
+    (dispatch::detect(text.into()).format == Format::DiffLog).then_some(sides)
 }
 
 impl BothSides {

@@ -43,7 +43,7 @@ impl PrintedDiff {
 /// Extracts both sides of one resource from a log, if present.
 pub fn find(text: &str) -> Option<PrintedDiff> {
     let found = diff_lines(text).or_else(|| {
-        let (old, new) = dictionaries(text)?;
+        let [old, new] = dictionaries(text)?.map(|dictionary| dictionary.value);
         let syntax = old.syntax.max(new.syntax);
         Some(PrintedSides { old: old.writer.json, new: new.writer.json, syntax, ..PrintedSides::default() })
     })?;
@@ -150,15 +150,28 @@ fn value(text: &str) -> Option<(Option<String>, &str)> {
     Some((Some(value.writer.json), text.get(value.length..)?))
 }
 
+/// Returns the old and the new object as they are written, unless the log has lines for single keys instead.
+pub fn written_sides(text: &str) -> Option<[&str; 2]> {
+    if diff_lines(text).is_some() {
+        return None;
+    }
+    Some(dictionaries(text)?.map(|dictionary| dictionary.text))
+}
+
+struct PrintedDictionary<'t> {
+    text: &'t str,
+    value: PrintedValue,
+}
+
 /// Parses two printed dictionaries as old and new.
-fn dictionaries(text: &str) -> Option<(PrintedValue, PrintedValue)> {
+fn dictionaries(text: &str) -> Option<[PrintedDictionary<'_>; 2]> {
     let (before, first, rest) = next_dictionary(text)?;
     let (between, second, after) = next_dictionary(rest)?;
     let are_alone = !after.contains('{') && between.trim().lines().count() <= 1;
 
     match [before, between].map(named_side) {
-        [Some(Side::Old), Some(Side::New)] if are_alone => Some((first, second)),
-        [Some(Side::New), Some(Side::Old)] if are_alone => Some((second, first)),
+        [Some(Side::Old), Some(Side::New)] if are_alone => Some([first, second]),
+        [Some(Side::New), Some(Side::Old)] if are_alone => Some([second, first]),
         // Without a label for each side, accept two dictionaries that make up the input, as old and then new.
         // One label may precede both: `diff {'a': 1} {'a': 2}`.
         _ => {
@@ -167,18 +180,18 @@ fn dictionaries(text: &str) -> Option<(PrintedValue, PrintedValue)> {
             let is_pair = starts_input
                 && is_bare(between)
                 && is_bare(after)
-                && are_same_resource(&first.writer.json, &second.writer.json);
-            is_pair.then_some((first, second))
+                && are_same_resource(&first.value.writer.json, &second.value.writer.json);
+            is_pair.then_some([first, second])
         }
     }
 }
 
 /// Parses the first dictionary, and returns the text before and after it.
-fn next_dictionary(text: &str) -> Option<(&str, PrintedValue, &str)> {
+fn next_dictionary(text: &str) -> Option<(&str, PrintedDictionary<'_>, &str)> {
     let (before, rest) = text.split_at(text.find('{')?);
     let value = parse_prefix(rest).ok()?;
-    let after = rest.get(value.length..)?;
-    Some((before, value, after))
+    let (text, after) = rest.split_at_checked(value.length)?;
+    Some((before, PrintedDictionary { text, value }, after))
 }
 
 /// Label prefixes that identify a side: `olds=`, `new inputs:`.
