@@ -52,6 +52,22 @@ describe("filters", () => {
   });
 });
 
+test.each([
+  ["search", () => inspector.search("store_item")],
+  ["filter", () => inspector.filter("Update").check()],
+])("a %s that starts far down shows its first result", async (_, narrow) => {
+  const items = Array.from({ length: 80 }, (_, at) =>
+    updated(`store_item.n${at}`, `{"k${at}": 1}`, `{"k${at}": 2}`),
+  );
+  await inspector.show(planOf([root("t.first"), ...items]));
+  await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
+  await narrow();
+
+  await expect.poll(inspector.addresses).toHaveLength(items.length);
+  const [first = ""] = await inspector.addresses();
+  expect(await inspector.isInView(first)).toBe(true);
+});
+
 describe("search", () => {
   test("finds addresses, attributes and unmasked values", async () => {
     await inspector.show();

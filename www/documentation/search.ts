@@ -13,7 +13,14 @@ let search: Promise<SectionSearch> | undefined;
 
 input.addEventListener("input", async () => {
   search ??= loadSearch();
-  const results = (await search)(input.value);
+  const find = await search.catch(() => undefined);
+  if (find === undefined) {
+    // A browser does not request a failed module again.
+    status.value = "The search could not be loaded. Reload the page.";
+    return;
+  }
+
+  const results = find(input.value);
   list.replaceChildren(...results.slice(0, MAX_RESULTS).map(resultItem));
   const count = results.length === 0 ? "No results" : `${list.children.length} of ${results.length} shown`;
   status.value = input.value.trim() === "" ? "" : count;

@@ -91,7 +91,13 @@ export class PlanController implements ReactiveController {
 
   setFilter(filter: Filter): void {
     this.filter = filter;
+    this.bar.showFirstRow();
     void this.#showMatches();
+  }
+
+  setQuery(query: string): void {
+    this.bar.showFirstRow();
+    void this.#search(query);
   }
 
   toggleFilter(filter: Filter): void {
@@ -99,7 +105,7 @@ export class PlanController implements ReactiveController {
   }
 
   /** Queries that arrive during a search are merged, so that typing does not queue a search for each key. */
-  async search(query: string, stepMs = FIRST_SEARCH_STEP_MS): Promise<void> {
+  async #search(query: string, stepMs = FIRST_SEARCH_STEP_MS): Promise<void> {
     const { analysis } = this.context;
     this.query = query;
     if (this.#isSearching || analysis.isPending) return;
@@ -108,14 +114,14 @@ export class PlanController implements ReactiveController {
     const found =
       query.trim() === "" ? undefined : await analysis.query("search", query, stepMs).catch(() => undefined);
     this.#isSearching = false;
-    if (query !== this.query) return this.search(this.query);
+    if (query !== this.query) return this.#search(this.query);
 
     this.matches = found?.matches;
     this.#isPartial = found?.isPartial ?? false;
     if (!this.#isPartial) return this.#showMatches();
 
     this.context.host.requestUpdate();
-    await this.search(query, 2 * stepMs);
+    await this.#search(query, 2 * stepMs);
   }
 
   async open(id: number): Promise<void> {
@@ -192,7 +198,7 @@ export class PlanController implements ReactiveController {
   /** Shows the same plan under other rules. */
   async #refresh({ firstBatch }: PlanResult): Promise<void> {
     this.loader.reload(firstBatch);
-    if (this.query !== "") void this.search(this.query);
+    if (this.query !== "") void this.#search(this.query);
 
     await Promise.all([...this.opened.values()].map((resource) => resource.select({})));
     const effect = this.rules.takeEffect();

@@ -41,7 +41,7 @@ export function filterBar(plan: PlanController, overview: DocumentOverview): Vie
   return html`<div class="filter-bar">
     ${filtersView(plan, overview)}
     <input id="search" type="search" placeholder=${SEARCH} aria-label=${SEARCH} spellcheck="false" autocomplete="off"
-      data-gramm="false" .value=${live(plan.query)} @input=${(event: Event) => plan.search(inputValue(event))} @keydown=${onKey}>
+      data-gramm="false" .value=${live(plan.query)} @input=${(event: Event) => plan.setQuery(inputValue(event))} @keydown=${onKey}>
     ${plan.isFiltered ? html`<b class="match-count">${plan.matchCaption}</b>` : null}
   </div>`;
 }

@@ -28,6 +28,15 @@ export class StickyBar implements ReactiveController {
     if (isCovered) element.scrollIntoView({ block: "start" });
   };
 
+  /** Scrolls back to the first row, if the reader is below it. */
+  showFirstRow(): void {
+    const list = this.host.renderRoot.querySelector("#list");
+    if (this.#bar === null || list === null) return;
+
+    const isPast = list.getBoundingClientRect().top < this.#bar.getBoundingClientRect().bottom;
+    if (isPast) list.scrollIntoView({ block: "start", behavior: "instant" });
+  }
+
   #publishHeight(): void {
     this.#bar?.parentElement?.style.setProperty("--bar-height", `${this.#bar.offsetHeight}px`);
   }
