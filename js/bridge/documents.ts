@@ -56,6 +56,22 @@ export function encodedSide(
   return input === null ? "null" : encoded(input, name, live, ignored);
 }
 
+/** Encodes a plan, or a tool's list of resources. */
+export function encodedPlan(plan: unknown, live: LiveValues, ignored?: Ignored): EncodedDocument {
+  return encoded(Array.isArray(plan) ? plan.map(withBothSides) : plan, "plan", live, ignored);
+}
+
+/** A resource of a list, in which a side that is undefined is one that is not there: JSON would leave it out. */
+function withBothSides(resource: unknown): unknown {
+  if (typeof resource !== "object" || resource === null) return resource;
+  const missing = ["old", "new"].filter(
+    (side) => side in resource && Reflect.get(resource, side) === undefined,
+  );
+  return missing.length === 0
+    ? resource
+    : { ...resource, ...Object.fromEntries(missing.map((side) => [side, null])) };
+}
+
 /** Whether a document is a live value rather than text or bytes. */
 export const isObjectInput = (input: unknown): boolean =>
   typeof input === "object" &&

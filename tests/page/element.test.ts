@@ -34,18 +34,10 @@ test("objects are compared, and the event says that their difference is spurious
         element.addEventListener("why-replace-verdict", (event) => resolve((event as CustomEvent).detail)),
       );
       Object.assign(element, { old: { port: "80", id: 2n ** 64n }, new: { port: 80, id: 2n ** 64n } });
-      const refused = Promise.resolve().then(() =>
-        Object.assign(element, { old: { port: Promise.resolve(80) } }),
-      );
-      return {
-        error: await refused.catch(({ name }) => name),
-        detail: await verdict,
-        old: Reflect.get(element, "old"),
-      };
+      return { detail: await verdict, old: Reflect.get(element, "old") };
     });
 
     expect(seen).toMatchObject({
-      error: "TypeError",
       old: expect.stringContaining("18446744073709551616"),
       detail: {
         counts: { real: 1, spurious: 0 },
@@ -128,11 +120,6 @@ describe("inputs", () => {
     ],
     ["dialect", { old: '{"a": null}', new: "{}", dialect: "pulumi" }, "No changes"],
     ["oldIs", { old: '{"a": 1, "b": 2}', new: '{"a": 1}', oldIs: "state" }, "No changes, 1 key not compared"],
-    [
-      "the deprecated oldIs: guess",
-      { old: '{"a": "1", "b": 2}', new: '{"a": 1}', oldIs: "guess" },
-      "1 type mismatch, 1 key only in Old",
-    ],
     ["a plan", { plan: terraformPlan() }, TOTALS],
   ])("properties: %s", (_, set, title) =>
     within({ body: "<why-replace></why-replace>" }, async (host) => {
@@ -554,7 +541,7 @@ describe("the manifest", () => {
         return { properties: Object.keys(kind.properties), attributes: [...kind.observedAttributes] };
       });
       // These are internal.
-      const isOurs = (name: string) => !["example", "examples", "precomputed"].includes(name);
+      const isOurs = (name: string) => !["example", "examples", "olds", "precomputed"].includes(name);
       expect(names("members")).toEqual(kind.properties.filter(isOurs).sort());
       // It is read once.
       expect(names("attributes")).toEqual([...kind.attributes, "loading"].filter(isOurs).sort());

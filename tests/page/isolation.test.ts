@@ -93,7 +93,8 @@ test("revealed values are redacted as soon as the rules become invalid", async (
 
 test("a value that a rule marks as secret stays redacted while the rules have an error", async () => {
   await shown.compare('{"pin": "correct horse"}', '{"pin": "battery staple"}', '{"*": {"pin": "secret"}}');
-  await set({ rules: "{oops" });
+  await shown.openOptions();
+  await shown.fill("rules", "{oops");
   await shown.page.locator(".staleness").waitFor();
   await shown.open("pin");
   expect(await shown.page.locator(".detail").innerHTML()).not.toMatch(/horse|staple/);

@@ -128,17 +128,82 @@ describe("the frame", () => {
       .toMatch(/^Copied: TypeScript/);
   });
 
-  test("does not post the reader's own input", async () => {
+  test("answers once, and never about the reader's own input or rules", async () => {
     const page = await framed();
     const frame = page.frameLocator("iframe");
-    const inputs = { old: '{"a": 1}', new: '{"a": 2}' };
-    await post(page, { whyreplace: 1, kind: "show", inputs });
-    await frame.locator(".verdict").waitFor();
+    await post(page, { whyreplace: 1, kind: "show", inputs: { old: '{"a": 1}', new: '{"a": 2}' } });
+    await frame.getByRole("combobox", { name: "Mutability: a" }).selectOption("immutable");
+    await expect.poll(() => frame.locator(".verdict h2").innerText()).toBe("Replacement");
+
     await fillEditor(frame.locator("#new-field"), '{"a": 1, "password": "secret"}');
-    await expect.poll(() => frame.locator("tbody.row .path").allInnerTexts()).toEqual(["password"]);
-    await fillEditor(frame.locator("#new-field"), '{"a": 2}');
-    await expect.poll(async () => (await told(page)).length).toBe(3);
-    expect(JSON.stringify(await told(page))).not.toContain("password");
+    await expect.poll(() => frame.locator("tbody.row .path").allInnerTexts()).toContain("password");
+    expect((await told(page)).map(({ kind }) => kind)).toEqual(["ready", "verdict"]);
+  });
+
+  test("takes objects, lists and every property of the element", async () => {
+    const page = await framed();
+    const frame = page.frameLocator("iframe");
+    const pair = { old: { a: "1", b: 1 }, new: { a: 1, b: 1 }, rules: { "*": { a: "integer" } } };
+    const settings = {
+      options: { ignoreChanges: ["b"] },
+      compact: true,
+      rulesApplied: true,
+      shareBase: site.url,
+    };
+    await post(page, { whyreplace: 1, kind: "show", inputs: { ...pair, ...settings } });
+    await expect.poll(() => frame.locator(".verdict h2").innerText()).toBe("No changes");
+    expect(await frame.locator(".toolbar").count()).toBe(0);
+
+    await post(page, {
+      whyreplace: 1,
+      kind: "show",
+      inputs: { plan: [{ address: "a", old: {}, new: null }] },
+    });
+    await frame.locator(".toolbar").waitFor();
+    await expect
+      .poll(async () => (await told(page)).slice(1))
+      .toMatchObject([
+        { verdict: { format: "pair", verdict: { action: "no-op" } } },
+        { verdict: { format: "pairs" } },
+      ]);
+  });
+
+  test("refuses input that has no verdict, and shows no earlier one", async () => {
+    const page = await framed();
+    const verdict = page.frameLocator("iframe").locator(".verdict");
+    const pair = { old: '{"a": 1}', new: '{"a": 2}' };
+    const refused = [
+      { ...pair, old: '{"a": }' },
+      { ...pair, rules: { "*": { a: "imutable" } } },
+      { ...pair, new: 7 },
+      { ...pair, olds: "state" },
+      { ...pair, news: "" },
+      { report: "{}" },
+      {},
+    ];
+
+    for (const [index, inputs] of refused.flatMap((each) => [pair, each]).entries()) {
+      await post(page, { whyreplace: 1, kind: "show", id: index, inputs });
+      await expect.poll(async () => (await told(page)).length).toBe(index + 2);
+      await expect.poll(() => verdict.count()).toBe(inputs === pair ? 1 : 0);
+    }
+    expect((await told(page)).filter(({ kind }) => kind === "refused")).toMatchSnapshot();
+  });
+
+  test("answers a message that a later one overtakes", async () => {
+    const page = await framed();
+    await page.evaluate(() => {
+      for (const id of [1, 2]) {
+        const message = { whyreplace: 1, kind: "show", id, inputs: { old: { a: 0 }, new: { a: id } } };
+        document.querySelector("iframe")?.contentWindow?.postMessage(message, "*");
+      }
+    });
+    await expect
+      .poll(async () => (await told(page)).slice(1))
+      .toMatchObject([
+        { kind: "refused", id: 1 },
+        { kind: "verdict", id: 2 },
+      ]);
   });
 
   test("listens to its parent only", async () => {
@@ -172,28 +237,20 @@ describe("a message to the frame", () => {
     ],
     ["another kind", { whyreplace: 1, kind: "hide" }, refused('kind must be "show"')],
     ["no inputs", message({}), refused("inputs must be an object")],
-    ["an input that there is not", message({ inputs: { news: "1" } }), refused("unknown input: news")],
-    ["one of every object", message({ inputs: { constructor: 1 } }), refused("unknown input: constructor")],
-    ["no text", message({ inputs: { old: { a: 1 } } }), refused("old must be a string or a Blob")],
-    ["no choice", message({ inputs: { oldIs: "old" } }), refused('oldIs must be "inputs" or "state"')],
     [
-      "what is left out is as in a new frame",
+      "an inherited name",
+      message({ inputs: { constructor: 1 } }),
+      refused(expect.stringMatching(/^unknown input/)),
+    ],
+    [
+      "no Boolean",
+      message({ inputs: { compact: "no" } }),
+      refused('the input "compact" must be true or false'),
+    ],
+    [
+      "no theme",
       message({ id: 7, inputs: { old: "1" } }),
-      {
-        id: 7,
-        inputs: {
-          old: "1",
-          new: "",
-          plan: "",
-          report: undefined,
-          rules: "{}",
-          type: "",
-          oldIs: undefined,
-          dialect: "json",
-          readonly: false,
-          theme: "auto",
-        },
-      },
+      { id: 7, theme: "auto", properties: { old: "1" } },
     ],
   ])("%s", (_, message, outcome) => expect(readRequest(message)).toEqual(outcome));
 });

@@ -1,7 +1,9 @@
 // Pastes: their destination, and the input that they replace.
 /** @module-tag browser */
 
+import { readdirSync, readFileSync } from "node:fs";
 import { beforeEach, describe, expect, test } from "vitest";
+import { inputsOfExample } from "../../www/src/input/pasted-sides.js";
 import { Site, violations } from "../support/browser/page.js";
 import { terraformPlan } from "../support/browser/plan.js";
 
@@ -319,6 +321,50 @@ describe("the focus moves to the result", () => {
     await clear();
     await shown.page.locator(".empty .card").first().press("Enter");
     await expect.poll(focused).toMatch(/plan-summary|verdict/);
+  });
+});
+
+describe("one paste with both documents fills both editors", () => {
+  const [OLD, NEW] = ['{"size": "6", "zone": "a"}', '{"size": 6, "zone": "a"}'];
+  const fenced = (text: string) => `\`\`\`json\n${text}\n\`\`\``;
+
+  test.each([
+    ["two objects", `${OLD}\n${NEW}`],
+    ["labels", `old:\n${OLD}\nnew:\n${NEW}`],
+    ["labels on the same lines", `olds=${OLD}\nnews=${NEW}`],
+    ["code blocks", `Old:\n${fenced(OLD)}\nNew:\n${fenced(NEW)}`],
+    ["an entry of a list", `{"old": ${OLD}, "new": ${NEW}}`],
+    ["comments", fenced(`// old\n${OLD}\n// new\n${NEW}`)],
+    ["Python dictionaries", `old ${OLD}\nnew ${NEW}`.replaceAll('"', "'")],
+    ["YAML under headings", '# Old\nsize: "6"\nzone: a\n# New\nsize: 6\nzone: a'],
+  ])("%s", async (_, text) => {
+    await shown.after(() => shown.paste(text));
+    expect(await shown.rows()).toEqual([expect.stringContaining('size | "6" string | 6 number')]);
+    expect(await texts()).toEqual([expect.stringContaining("zone"), expect.stringContaining("zone")]);
+  });
+
+  test("each example of the manual", async () => {
+    const manual = readdirSync("docs").filter((name) => name.endsWith(".md"));
+    const blocks = manual.flatMap((name) =>
+      readFileSync(`docs/${name}`, "utf8")
+        .split(/^```jsonc$/m)
+        .slice(1),
+    );
+    const examples = blocks
+      .map((block) => block.split("```")[0] ?? "")
+      .filter((block) => block.includes("// new"));
+
+    expect(examples.length).toBeGreaterThan(0);
+    expect(examples.filter((example) => inputsOfExample(example) === undefined)).toEqual([]);
+  });
+
+  test("an example brings its type, rules and kind of Old", async () => {
+    const rules = '{"topic": {"size": "immutable"}}';
+    const example = `// type topic\n// state\n{"size": "6", "id": 1}\n// new\n{"size": 6}\n// rules\n${rules}`;
+    const { verdict, counts } = await shown.after(() => shown.paste(example));
+
+    expect([verdict.replaces, counts.real, await shown.rules()]).toEqual([["size"], 1, rules]);
+    expect(await shown.page.locator("#type").inputValue()).toBe("topic");
   });
 });
 

@@ -14,7 +14,7 @@ const near = new IntersectionObserver(
 for (const example of examples) near.observe(example);
 
 function bind(example) {
-  let element = example.querySelector("why-replace");
+  const element = example.querySelector("why-replace");
   const updateOutputs = example.querySelector("[slot=returned]")?.textContent;
   if (updateOutputs !== undefined) element.options = { updateOutputs };
   const field = example.querySelector("textarea");
@@ -30,10 +30,6 @@ function bind(example) {
   reset.addEventListener("click", () => {
     field.value = field.defaultValue;
     field.focus();
-    // The same element would compare the plan with the edited one, and keep its filter.
-    const fresh = element.cloneNode(true);
-    element.replaceWith(fresh);
-    element = fresh;
     show();
   });
   field.addEventListener("input", show);

@@ -3,15 +3,11 @@
 
 import { html, type PropertyValues, unsafeCSS } from "lit";
 import styles from "./element.css?inline";
-import { DOCUMENTS, hasInput, NO_RULES } from "./engine/inputs.js";
-import { type BlockInputs, blocksIn, inputsOfBlocks, textOfBlock } from "./input/code-block.js";
-import { withoutIndentation } from "./input/host-values.js";
+import { DEFAULT_INPUTS, DOCUMENTS, hasInput, type Inputs } from "./engine/inputs.js";
+import type { InputName } from "./input/host-values.js";
+import { type Markup, readMarkup, SLOTS, type SlotName, type Supplied } from "./input/markup.js";
 import type { View } from "./ui/text.js";
 import { WhyReplace } from "./why-replace.js";
-
-const SLOTS = [...DOCUMENTS, "rules", "precomputed"] as const;
-
-type SlotName = (typeof SLOTS)[number];
 
 const UNREAD_BLOCK = html`<slot></slot>
   <p class="note">This block needs the lines <code>// old</code> and <code>// new</code>, or <code>// plan</code>, then optionally <code>// rules</code>.</p>`;
@@ -19,14 +15,21 @@ const UNREAD_BLOCK = html`<slot></slot>
 class EmbeddedWhyReplace extends WhyReplace {
   static override readonly styles = [WhyReplace.styles, unsafeCSS(styles)];
 
-  /** The text last read for each input, so that an unchanged one does not overwrite the user's edits. */
-  readonly #texts = new Map<SlotName, string>();
+  /** The markup as it was last read, so that an unchanged text does not overwrite the user's edits. */
+  #markup: Markup = { texts: {}, hasUnreadBlock: false };
+  /** The inputs that a script has set since the markup did. They stay if their markup is removed. */
+  readonly #fromScript = new Set<string>();
   /** The HTML parser may add the children after the element. */
-  readonly #childObserver = new MutationObserver(() => this.#readChildren());
+  readonly #childObserver = new MutationObserver(() => this.#readMarkup());
   #viewportObserver: IntersectionObserver | undefined;
-  /** Which inputs the element had at its first update, and so takes from no code block. */
-  #supplied: { documents: boolean; rules: boolean } | undefined;
-  #hasUnreadBlock = false;
+  /** Undefined until the first update. */
+  #supplied: Supplied | undefined;
+
+  override attributeChangedCallback(name: string, old: string | null, value: string | null): void {
+    const slot = SLOTS.find((each) => each === name);
+    if (slot === undefined) super.attributeChangedCallback(name, old, value);
+    else this.#readMarkup(value ? slot : undefined);
+  }
 
   override connectedCallback(): void {
     if (this.getAttribute("loading") === "lazy") {
@@ -55,63 +58,49 @@ class EmbeddedWhyReplace extends WhyReplace {
     // Read a code block no earlier, because Lit only now applies the properties that were set before the
     // element was defined.
     if (this.#supplied === undefined) {
-      const hasRules = this.hasAttribute("rules") || (this.rules ?? NO_RULES) !== NO_RULES;
-      this.#supplied = { documents: this.#hasDocuments(), rules: hasRules };
-      this.#readBlock();
+      const isSet = (name: keyof Inputs) => this.#fromScript.has(name) && this[name] !== DEFAULT_INPUTS[name];
+      this.#supplied = { documents: DOCUMENTS.some(isSet), rules: isSet("rules") };
+      this.#readMarkup();
     }
     super.willUpdate(changed);
   }
 
   /** A code block that cannot be read stays visible, so that the page keeps its example. */
   protected override render(): View {
-    return this.#hasUnreadBlock && !hasInput(this) ? UNREAD_BLOCK : super.render();
+    const isBlank = !hasInput(this) && this.inputError === undefined;
+    return this.#markup.hasUnreadBlock && isBlank ? UNREAD_BLOCK : super.render();
+  }
+
+  protected override setInput(name: InputName, value: unknown): void {
+    // Apply the changes to the children that came before this one, which the observer would report after it.
+    if (this.#childObserver.takeRecords().length > 0) this.#readMarkup();
+
+    this.#fromScript.add(name);
+    super.setInput(name, value);
   }
 
   #start(): void {
     this.#viewportObserver?.disconnect();
     super.connectedCallback();
-    this.#readChildren();
+    this.#readMarkup();
     this.#childObserver.observe(this, { subtree: true, childList: true, characterData: true });
   }
 
-  #readChildren(): void {
-    for (const name of SLOTS) {
-      const slot = this.#slot(name);
-      if (slot !== null) this.#setText(name, slot.textContent ?? "");
-    }
-    this.#readBlock();
-  }
-
-  #readBlock(): void {
-    const supplied = this.#supplied;
-    if (supplied === undefined) return;
-
-    const hasOtherDocuments = supplied.documents || DOCUMENTS.some((name) => this.#slot(name));
-    const blocks = hasOtherDocuments ? [] : blocksIn(this);
-    const inputs = inputsOfBlocks(blocks.map(textOfBlock));
-    this.#hasUnreadBlock = blocks.length > 0 && inputs === undefined;
+  /** Applies the texts that have changed. An attribute that was `assigned` applies even if its text is the same. */
+  #readMarkup(assigned?: SlotName): void {
+    const previous = this.#markup.texts;
+    this.#markup = readMarkup(this, this.#supplied ?? { documents: true, rules: true });
     this.requestUpdate();
 
-    const hasOtherRules = supplied.rules || this.#slot("rules") !== null;
-    for (const [name, text] of Object.entries(inputs ?? {}))
-      if (name !== "rules" || !hasOtherRules) this.#setText(name as keyof BlockInputs, text);
-  }
+    for (const name of SLOTS) {
+      const text = this.#markup.texts[name];
+      if (text === previous[name] && name !== assigned) continue;
+      if (text === undefined && this.#fromScript.has(name)) continue;
 
-  /** Frameworks assign null or undefined to an input that they leave out. */
-  #hasDocuments(): boolean {
-    return DOCUMENTS.some((name) => Boolean(this[name]));
-  }
-
-  #slot(name: SlotName): Element | null {
-    return this.querySelector(`:scope > [slot="${name}"]`);
-  }
-
-  #setText(name: SlotName, indented: string): void {
-    const text = withoutIndentation(indented);
-    if (text === this.#texts.get(name)) return;
-
-    this.#texts.set(name, text);
-    this[name] = text;
+      this.#fromScript.delete(name);
+      if (name === "precomputed") this.precomputed = text;
+      else super.setInput(name, text);
+    }
   }
 }
 

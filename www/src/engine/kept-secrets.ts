@@ -19,6 +19,11 @@ export function inheritSecrets(plan: Plan, earlier: Plan): Plan {
 /** Takes ownership of `plan`. */
 export const withKeptSecrets = (plan: Plan): Plan => keptFor(plan).reduce(inheritSecrets, plan);
 
+export function forgetSecrets(): void {
+  for (const plan of kept) plan.dispose();
+  kept.clear();
+}
+
 /** `plan` must already have the kept secrets of its stack. */
 export function keepSecrets(plan: Plan, previous: Plan): void {
   const masked = withSecretsOf(plan, previous);

@@ -1,14 +1,15 @@
 // Decides where pasted text and opened files go: to the plan, to one side, or to both.
 
-import type { BothSides } from "#package/bridge/sides.js";
 import type { TextField } from "../editor/types.js";
 import type { Inputs } from "../engine/inputs.js";
 import { editableSource, FIELD_LIMIT, isEmpty, type Source, StackFiles } from "../engine/source.js";
+import type { InputKind } from "../engine/worker.js";
 import { SIDES, type Side } from "../report/types.js";
 import type { Context } from "../ui/context.js";
 import { INPUT_NAME } from "../ui/diagnostics.js";
 import { oldThenNew, sideNamed } from "./file-names.js";
-import { formatted, isDocument, isInsertion, isRevisionOf, replacesField } from "./paste.js";
+import { isDocument, isInsertion, isRevisionOf, replacesField } from "./paste.js";
+import { inputsOfExample, inputsOfSides } from "./pasted-sides.js";
 
 /** The owner of the inputs and their history. */
 interface Target {
@@ -62,7 +63,7 @@ export class Opener {
     const isWhole = replacesField(field, text);
     const followsDiff = side === "new" && analysis.result?.pair?.isDiff === true;
     this.#track(async () => {
-      const kind = await analysis.classify(text);
+      const kind = await this.#classify(text);
       if (kind === "plan") {
         target.setPlan(text);
         target.set({ [side]: previous });
@@ -79,7 +80,7 @@ export class Opener {
   /** Opens a plan, one of two documents, or an input that holds both. */
   open(source: Source, side?: Side): void {
     this.#track(async () => {
-      const kind = await this.context.analysis.classify(source);
+      const kind = await this.#classify(source);
       if (kind === "plan") this.#openPlan(source);
       else if (kind === "document") await this.#openDocument(source, side);
       else if (kind === "diff") {
@@ -113,14 +114,16 @@ export class Opener {
     this.pending.add(opened);
   }
 
-  #setSides({ old, new: now, type, hasOldInputs }: BothSides): void {
+  /** For an input that holds both documents, returns them. Undefined if the user cancels. */
+  async #classify(source: Source): Promise<Extract<InputKind, string> | Partial<Inputs> | undefined> {
+    const kind = await this.context.analysis.classify(source);
+    if (kind === undefined) return undefined;
+    return inputsOfExample(source) ?? (typeof kind === "object" ? inputsOfSides(kind) : kind);
+  }
+
+  #setSides(inputs: Partial<Inputs>): void {
     this.target.onReplaced(...SIDES);
-    this.target.set({
-      old: formatted(old),
-      new: formatted(now),
-      ...(type && { type }),
-      ...(hasOldInputs && { oldIs: "inputs" }),
-    });
+    this.target.set(inputs);
   }
 
   /** A diff stays as it was pasted, in the Old editor. */

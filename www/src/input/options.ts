@@ -2,7 +2,6 @@
 
 import { html } from "lit";
 import type { SharedOptions } from "whyreplace";
-import { statedOldIs } from "../engine/inputs.js";
 import type { LoadedRuleFile } from "../engine/rule-file.js";
 import { INPUT_NAME, note } from "../ui/diagnostics.js";
 import { button, checkbox, filePicker, inputValue, region, select } from "../ui/fields.js";
@@ -79,7 +78,7 @@ function pairSettings(input: InputController): View {
     spellcheck="false" autocomplete="off" data-gramm="false" .value=${host.options.ignoreChanges?.join(", ") ?? ""}
     @change=${setIgnored}>`;
 
-  const oldIs = select("oldIs", OLD_IS, statedOldIs(host.oldIs) ?? "unstated", (choice) =>
+  const oldIs = select("oldIs", OLD_IS, host.oldIs ?? "unstated", (choice) =>
     input.edit({ oldIs: choice === "unstated" ? undefined : choice }),
   );
   const dialect = select("dialect", DIALECTS, host.dialect, (dialect) => input.edit({ dialect }));

@@ -6,7 +6,7 @@ import { FIELD_LIMIT } from "../engine/source.js";
 
 const MAX_INDENT = 40;
 
-const isJson = (text: string): boolean => parseJson(text) !== undefined;
+export const isJson = (text: string): boolean => parseJson(text) !== undefined;
 
 /** Whether text looks like a whole object, list, fenced code block or YAML document. */
 export const isDocument = (text: string): boolean =>

@@ -1,13 +1,22 @@
 import type { LitElement } from "lit";
-import type { Analysis } from "../engine/analysis.js";
+import type { Analysis, AnalysisHost } from "../engine/analysis.js";
+import type { Inputs } from "../engine/inputs.js";
 import type { TableState } from "../engine/table-state.js";
 import type { WhyReplaceElement } from "../public.js";
 import type { Announcer } from "./announcer.js";
 import type { Navigation } from "./navigation.js";
 
+type Host = LitElement &
+  AnalysisHost &
+  Pick<WhyReplaceElement, "readonly" | "compact" | "shareBase"> & {
+    ownsPage: boolean;
+    linksByFragment: boolean;
+    editInputs(inputs: Partial<Inputs>): void;
+  };
+
 /** The element and the services that all features use. */
 export interface Context {
-  host: LitElement & WhyReplaceElement & { infersType: boolean; ownsPage: boolean; linksByFragment: boolean };
+  host: Host;
   analysis: Analysis;
   /** The table of two documents or, inside an open row of a plan, that row's table. */
   table: TableState;

@@ -1,6 +1,7 @@
 // Progress, failures and stale results.
 
 import { html } from "lit";
+import { withPeriod } from "#package/text/strings.js";
 import type { Context } from "./context.js";
 import { button } from "./fields.js";
 import { showIf, type View } from "./text.js";
@@ -41,6 +42,9 @@ export function failureView({ host, analysis, navigation }: Context): View {
     missingFile === undefined ? showIf(!analysis.isSaved, again) : showIf(!host.ownsPage, forOwner);
   return html`<p class="failure callout destroy" role="alert">${message} ${next}</p>`;
 }
+
+export const inputErrorView = (message: string): View =>
+  html`<p class="failure callout destroy" role="alert">Invalid input: ${withPeriod(message)}</p>`;
 
 export function stalenessView({ analysis: { result, isStale } }: Context): View {
   const fallback = result?.fallbackRules;

@@ -1,0 +1,195 @@
+// The element reads its inputs as the API does, also inside React.
+/** @module-tag browser */
+
+import { join, resolve } from "node:path";
+import { build } from "vite";
+import { describe, expect, test } from "vitest";
+import { type Hosted, Hosts, slotted } from "../support/browser/host.js";
+import type { VerdictEvent } from "../support/browser/page.js";
+
+const hosts = await Hosts.open();
+
+const RULES = { "*": { size: "immutable" } };
+const PAIR = { old: { size: 1 }, new: { size: 2 }, rules: RULES };
+
+/** Runs statements on the element as `host`. Unlike an argument, they can hold any value. */
+const run = (host: Hosted, statements: string) =>
+  host.page.evaluate(`{ const host = document.querySelector("why-replace"); ${statements}; undefined }`);
+
+const listOf = (old: string, now: string) =>
+  `[{ address: "orders", type: "Database", stateful: true, old: { size: ${old} }, new: { size: ${now} } }]`;
+
+/** Waits until the element has analyzed what it has been given, without asking it to. */
+async function settled(host: Hosted): Promise<void> {
+  await host.element().evaluate(async (element) => {
+    await Reflect.get(element, "updateComplete");
+    await new Promise((resolve) => setTimeout(resolve, 300));
+  });
+}
+
+async function showPair(): Promise<Hosted> {
+  const host = await hosts.show({ body: slotted(PAIR, "readonly") });
+  await expect.poll(() => host.title().innerText()).toBe("Replacement");
+  return host;
+}
+
+test.each([
+  ["a bigint", listOf("2n ** 64n", "2n ** 64n + 1n"), "replace"],
+  [
+    "an undefined side",
+    '[{ address: "orders", type: "Database", old: { size: 1 }, new: undefined }]',
+    "delete",
+  ],
+  ["bytes", `new TextEncoder().encode(JSON.stringify(${listOf("1", "2")}))`, "replace"],
+  [
+    "a parsed plan",
+    `{ format_version: "1.2", terraform_version: "1.9.0", resource_changes: [{ address: "a.b", mode: "managed", type: "a",
+      name: "b", change: { actions: ["delete"], before: {}, after: null } }] }`,
+    "delete",
+  ],
+])("`plan` takes %s", async (_, plan, action) => {
+  const host = await showPair();
+  await run(host, `host.plan = ${plan}`);
+  await expect.poll(async () => (await host.told()).length).toBe(2);
+  expect((await host.told()).at(-1)).toMatchObject({ summary: { verdicts: { [action]: 1 } } });
+});
+
+test("a refused value shows its error in place of the verdict, until it is cleared", async () => {
+  const host = await showPair();
+  const refused = {
+    plan: listOf("new Set([1])", "new Set([2])"),
+    new: "{ size: Promise.resolve(2) }",
+    report: "7",
+    rules: "true",
+    type: "7",
+    oldIs: '"input"',
+    olds: '"state"',
+    dialect: '"yaml"',
+    options: '{ ignore: ["size"] }',
+  };
+
+  const errors: string[] = [];
+  for (const [name, value] of Object.entries(refused)) {
+    await run(host, `window.valid = host.${name}; host.${name} = ${value}`);
+    errors.push(await host.element().getByRole("alert").innerText());
+    expect(await host.title().count()).toBe(0);
+
+    await run(host, `host.${name} = valid`);
+    await host.title().waitFor();
+  }
+  expect(errors).toMatchSnapshot();
+  expect(await host.told()).toHaveLength(1 + errors.length);
+});
+
+test("the attribute `olds` is refused, and the error names `old-is`", async () => {
+  const host = await hosts.show({ body: slotted(PAIR, 'olds="state"') });
+  expect(await host.element().getByRole("alert").innerText()).toContain("old-is");
+  await settled(host);
+  expect(await host.told()).toEqual([]);
+});
+
+test("an object that may hide its state gets the API's warning", async () => {
+  const host = await showPair();
+  await run(host, "host.new = { size: { toJSON: () => 1 } }");
+  await expect.poll(() => host.element().locator("[data-code=hidden-state]").count()).toBe(1);
+});
+
+test("null is a resource that does not exist, unless both sides are null", async () => {
+  const host = await showPair();
+  await host.set({ new: null });
+  await expect.poll(async () => (await host.told<VerdictEvent>()).at(-1)?.verdict.action).toBe("delete");
+
+  await host.set({ old: null });
+  await host.title().waitFor({ state: "detached" });
+  expect(await host.told()).toHaveLength(2);
+});
+
+test("invalid rules give an error, and neither a verdict nor an event", async () => {
+  const host = await showPair();
+  await host.set({ rules: { "*": { size: "imutable" } } });
+
+  await expect.poll(() => host.element().locator(".notes").innerText()).toContain("imutable");
+  expect([await host.title().count(), (await host.told()).length]).toEqual([0, 1]);
+});
+
+test("a property outlasts the slot that it has replaced", async () => {
+  const host = await showPair();
+  await run(host, 'host.rules = host.rules; host.querySelector("[slot=rules]").remove()');
+  await run(host, "host.replaceChildren(); Object.assign(host, { old: { size: 1 }, new: { size: 1 } })");
+
+  await expect.poll(() => host.title().innerText()).toBe("The documents are identical");
+  expect(await host.element().evaluate((element) => Reflect.get(element, "rules"))).toBe(
+    JSON.stringify(RULES),
+  );
+});
+
+describe("in React 19", async () => {
+  // Each render passes new objects, and each verdict causes a render.
+  hosts.write(
+    "react-app.js",
+    `import { createElement, useState } from "react";
+    import { createRoot } from "react-dom/client";
+
+    function App() {
+      const [props, setProps] = useState({});
+      const [verdicts, setVerdicts] = useState(0);
+      window.setProps = setProps;
+      const count = () => setVerdicts((previous) => previous + 1);
+      const element = createElement("why-replace", { ...structuredClone(props), "onwhy-replace-verdict": count });
+      return createElement("main", null, createElement("output", null, verdicts), element);
+    }
+    customElements.whenDefined("why-replace").then(() => createRoot(document.querySelector("div")).render(createElement(App)));`,
+  );
+  await build({
+    root: hosts.folder,
+    configFile: false,
+    logLevel: "warn",
+    define: { "process.env.NODE_ENV": '"production"' },
+    resolve: {
+      alias: ["react", "react-dom"].map((find) => ({ find, replacement: resolve("node_modules", find) })),
+    },
+    build: {
+      outDir: "react",
+      lib: { entry: join(hosts.folder, "react-app.js"), formats: ["es"], fileName: () => "app.js" },
+    },
+  });
+
+  async function showApp() {
+    const host = await hosts.show({ body: '<div></div><script type="module" src="react/app.js"></script>' });
+    await host.element().waitFor({ state: "attached" });
+    const render = (props: object) =>
+      host.page.evaluate((props) => Reflect.get(window, "setProps")(props), props);
+    return { host, render, verdicts: () => host.page.locator("main > output").innerText() };
+  }
+
+  const LIST = [{ address: "orders", type: "Database", old: PAIR.old, new: PAIR.new }];
+
+  test("removed props clear their inputs", { tags: "journey" }, async () => {
+    const { host, render } = await showApp();
+    await render({ ...PAIR, type: "topic", oldIs: "state", dialect: "pulumi" });
+    await expect.poll(() => host.title().innerText()).toBe("Replacement");
+
+    await render({ plan: LIST });
+    await expect.poll(() => host.title().innerText()).toContain("Plan:");
+
+    await render({ old: 7 });
+    await host.element().getByRole("alert").waitFor();
+
+    await render({});
+    await host.element().locator(".empty").waitFor();
+  });
+
+  test("equal props fire one event", async () => {
+    const report = (await hosts.load()).review(LIST).toJSON();
+    const bytes = new TextEncoder().encode(JSON.stringify(LIST));
+    const all = [{ ...PAIR, options: { ignoreChanges: [] } }, { plan: LIST }, { plan: bytes }, { report }];
+
+    const { host, render, verdicts } = await showApp();
+    for (const [index, props] of all.entries()) {
+      await render(props);
+      await expect.poll(verdicts).toBe(String(index + 1));
+      await settled(host);
+      expect(await verdicts()).toBe(String(index + 1));
+    }
+  });
+});
