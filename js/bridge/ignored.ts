@@ -1,6 +1,6 @@
 // Determines which properties of an input object the rules ignore.
 
-import type { Step } from "./encode.js";
+import { isPlain, type Step } from "./encode.js";
 
 /** Asks a module whether the only difference between two JSON texts has this classification. */
 export type SampleTest = (old: string, now: string, expected: "ignored" | "spurious") => boolean;
@@ -19,4 +19,20 @@ export function isIgnored(steps: readonly Step[], isClassified: SampleTest): boo
   // makes those equal.
   const reference = Object.fromEntries(last.candidates.map((key) => [key, "a"]));
   return isClassified(side("a"), side(reference), "spurious");
+}
+
+/** Whether a path of a response ends in a key that the inputs lack. Elements may move, so it must be absent from all. */
+export function lacksKey(inputs: unknown, steps: readonly Step[]): boolean {
+  if (typeof steps.at(-1) !== "string") return false;
+
+  let values = [inputs];
+  for (const step of steps) {
+    values = values.flatMap((value) => {
+      if (typeof step !== "string") return value;
+      // A secret, or an object that a replacer converts, may have any key.
+      if (typeof value === "object" && value !== null && !isPlain(value)) return [value];
+      return Object.hasOwn(Object(value), step) ? [Object(value)[step]] : [];
+    });
+  }
+  return values.length === 0;
 }

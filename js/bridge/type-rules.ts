@@ -2,7 +2,7 @@
 //
 // The entries are read on every call, because the caller may change its rules in between.
 
-import { type EncodedDocument, encoded } from "./documents.js";
+import { type EncodedDocument, encoded, isObjectInput } from "./documents.js";
 import { isPlainData, isPlainObject } from "./encode.js";
 import { isSameData } from "./same-data.js";
 
@@ -14,12 +14,29 @@ export function encodedRules(
   type: string | undefined,
   mayNarrow: (rules: RuleObject, type: string) => boolean,
 ): EncodedDocument {
-  if (!isPlainObject(rules)) return encoded(rules, "rules");
+  if (!isPlainObject(rules)) return encodedRuleSet(rules);
   if (type === undefined || !mayNarrow(rules, type)) return cachedText("", rules, undefined, () => rules);
 
   const entry = (name: string) => (Object.hasOwn(rules, name) ? rules[name] : undefined);
-  const [general, own] = [entry("*"), entry(type)];
-  return cachedText(type, own, general, () => ({ "*": general, [type]: own }));
+  const narrowed = () => {
+    const names = ["*", type].filter((name) => Object.hasOwn(rules, name));
+    return Object.fromEntries(names.map((name) => [name, rules[name]]));
+  };
+  return cachedText(type, entry(type), entry("*"), narrowed);
+}
+
+/** @throws TypeError for an undefined rule. JSON omits it, so a mistyped constant would turn a replacement into an update. */
+export function encodedRuleSet(rules: unknown): EncodedDocument {
+  for (const [type, paths] of isObjectInput(rules) ? Object.entries(rules as object) : []) {
+    if (paths === undefined) throw undefinedRule(type);
+    for (const path in paths) if (paths[path] === undefined) throw undefinedRule(type, path);
+  }
+  return encoded(rules, "rules");
+}
+
+function undefinedRule(...keys: string[]): TypeError {
+  const location = keys.map((key) => `[${JSON.stringify(key)}]`).join("");
+  return new TypeError(`rules${location} is undefined; give it keywords or [], or omit it`);
 }
 
 /** The text that a type's rules had last, and copies of the entries that gave it. */
@@ -42,7 +59,7 @@ function cachedText(
   const last = serialized.get(type);
   if (last && isSameData(last.own, own) && isSameData(last.general, general)) return last.text;
 
-  const text = encoded(ruleSet(), "rules");
+  const text = encodedRuleSet(ruleSet());
   if (serialized.size >= MAX_CACHED_TYPES) serialized.clear();
   if (isPlainData([own, general]))
     serialized.set(type, { text, ...JSON.parse(JSON.stringify({ own, general })) });

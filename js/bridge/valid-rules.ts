@@ -1,12 +1,45 @@
-// Checks each rule object once in the large module, which afterward sees only the entries for one type.
+// Refuses the rule sets that `diff` refuses. The large module checks each rule object once, and afterward sees
+// only the entries for one type.
 
+import { REFUSED_RULE_CODES } from "../generated/refusals.js";
 import type { Diagnostic } from "../generated/types.js";
-import { encoded } from "./documents.js";
+import { type EncodedDocument, isObjectInput } from "./documents.js";
 import { isPlainObject } from "./encode.js";
 import { buffer, call, runtime } from "./module.js";
-import type { RuleObject } from "./type-rules.js";
+import { encodedRuleSet, type RuleObject } from "./type-rules.js";
 
-/** The rule sets that had no errors when they were first used. */
+/** Thrown by `defineRules` and the code generators for a rule set that `diff` refuses. */
+export class RuleError extends TypeError {
+  override readonly name = "RuleError";
+  /** The refused rules. For an object, positions refer to `JSON.stringify(rules)`. */
+  readonly diagnostics: readonly Diagnostic[];
+
+  constructor(message: string, diagnostics: readonly Diagnostic[]) {
+    super(message);
+    this.diagnostics = diagnostics;
+  }
+}
+
+function refusedRules(text: EncodedDocument): Diagnostic[] {
+  const diagnostics = call((module) => module.checkRules(buffer(text)) as Diagnostic[]);
+  return diagnostics.filter(
+    ({ severity, code }) => severity === "error" || REFUSED_RULE_CODES.includes(code),
+  );
+}
+
+/** @throws RuleError with the message of `diff`. For a text, the position follows it. */
+export function checkRuleSet(rules: unknown): void {
+  const text = encodedRuleSet(rules);
+  const refused = refusedRules(text);
+  const [first] = refused;
+  if (first === undefined) return;
+
+  const message = call((module) => module.ruleRefusal(buffer(text))) ?? `rules: ${first.message}`;
+  const start = isObjectInput(rules) ? undefined : first.range?.start;
+  throw new RuleError(start ? `${message} (line ${start.line}, column ${start.column})` : message, refused);
+}
+
+/** The rule sets that were accepted when they were first used. */
 const valid = /* @__PURE__ */ new WeakSet<object>();
 /** A caller may build the same rule set anew for every call. */
 let lastChecked = { text: "", isValid: false };
@@ -14,11 +47,8 @@ let lastChecked = { text: "", isValid: false };
 export function areValidRules(rules: RuleObject): boolean {
   if (valid.has(rules)) return true;
   if (!runtime.isStarted()) return false;
-  const text = encoded(rules, "rules") as string;
-  if (text !== lastChecked.text) {
-    const diagnostics = call((module) => module.checkRules(buffer(text)) as Diagnostic[]);
-    lastChecked = { text, isValid: diagnostics.every(({ severity }) => severity !== "error") };
-  }
+  const text = encodedRuleSet(rules) as string;
+  if (text !== lastChecked.text) lastChecked = { text, isValid: refusedRules(text).length === 0 };
   if (lastChecked.isValid) valid.add(rules);
   return lastChecked.isValid;
 }

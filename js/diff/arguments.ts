@@ -4,38 +4,43 @@ import { kindOf } from "../bridge/encode.js";
 import { type Check, checkFields, OLD_IS, REPLACER, TYPE } from "../bridge/option-checks.js";
 import type { DiffOptions } from "./types.js";
 
+const RESPONSE: Check = [
+  (value) => otherKind(value) === undefined,
+  "an object; if the resource is gone, create it instead of calling diff",
+];
+
 const OPTIONS: Record<keyof DiffOptions, Check> = {
   rules: [(value) => otherKind(value) === undefined, "an object; parse a rule file first"],
   type: TYPE,
   oldIs: OLD_IS,
+  live: RESPONSE,
+  liveAfterApply: RESPONSE,
   replacer: REPLACER,
 };
 
 export function checkOptions(options: DiffOptions): void {
   if (otherKind(options) !== undefined)
-    throw new TypeError('options must be an object with "rules" and "oldIs"');
+    throw new TypeError('options must be an object with "rules", and "oldIs" or "live"');
   checkFields(options, OPTIONS, "option");
 
   if (options.rules === undefined)
     throw new TypeError('the option "rules" is required; pass {} if no change forces replacement');
-  if (options.oldIs !== "inputs" && options.oldIs !== "state") {
+  checkSources(options);
+}
+
+/** Checks the options that say where the documents come from. */
+function checkSources({ oldIs, live, liveAfterApply }: DiffOptions): void {
+  if (live !== undefined) {
+    if (oldIs === "state") throw new TypeError('with "live", old must be the last inputs; omit "oldIs"');
+    return;
+  }
+
+  if (liveAfterApply !== undefined) throw new TypeError('the option "liveAfterApply" requires "live"');
+  if (oldIs === undefined) {
     throw new TypeError(
-      'the option "oldIs" is required: "inputs" if old has the previous inputs, or "state" if it has outputs too',
+      'the option "oldIs" is required without "live": "inputs" if old has the previous inputs, or "state" if it has outputs too',
     );
   }
-}
-
-/** JSON omits an undefined rule, so a mistyped constant would silently turn a replacement into an update. */
-export function checkDefined(rules: object): void {
-  for (const [type, paths] of Object.entries(rules)) {
-    if (paths === undefined) throw undefinedRule(type);
-    for (const path in paths) if (paths[path] === undefined) throw undefinedRule(type, path);
-  }
-}
-
-function undefinedRule(...keys: string[]): TypeError {
-  const location = keys.map((key) => `[${JSON.stringify(key)}]`).join("");
-  return new TypeError(`rules${location} is undefined; give it a value, or omit it`);
 }
 
 export function checkDocument(document: unknown, name: string): void {

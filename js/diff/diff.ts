@@ -1,9 +1,9 @@
-// Passes two objects to `resource_diff::diff`, which makes the decision.
+// Passes objects to `resource_diff::diff`, which makes the decision.
 
-import type { Ignored } from "../bridge/encode.js";
-import { type EncodedPair, encodePair, likenessOf } from "../bridge/encode-pair.js";
-import { isIgnored, type SampleTest } from "../bridge/ignored.js";
-import type { LiveValues } from "../bridge/live-values.js";
+import { type Ignored, jsonText } from "../bridge/encode.js";
+import { encodePair, likenessOf } from "../bridge/encode-pair.js";
+import { isIgnored, lacksKey, type SampleTest } from "../bridge/ignored.js";
+import { liveValues, unwrapSecrets } from "../bridge/live-values.js";
 import type { Likeness } from "../bridge/same-data.js";
 import { checkDocument, checkOptions } from "./arguments.js";
 import { runtime } from "./module.js";
@@ -17,6 +17,7 @@ import { unchangedDiff } from "./unchanged.js";
  * ```js
  * const rules = { "*": { name: "immutable" } };
  * diff({ name: "a" }, { name: "b" }, { rules, oldIs: "inputs" }).action; // "replace"
+ * diff({ name: "a" }, { name: "a" }, { rules, live: { name: "A" } }).unrepaired; // ["name"]
  * ```
  *
  * @throws TypeError for an invalid rule, option or document.
@@ -30,39 +31,52 @@ export function diff<Word extends string = string>(
   checkDocument(now, "new");
   checkOptions(options);
 
-  const { rules, type, replacer } = options;
+  const { rules, type, live, replacer } = options;
   const likeness = likenessOf(old, now, replacer);
-  const decide = () => decideInModule(encodeStrictly(old, now, options, likeness), options);
-  return likeness === "same" ? unchangedDiff(old, rulesFor(rules, type), type, decide) : decide();
+  const decide = () => decideInModule(old, now, options, likeness);
+  const isUnchanged = likeness === "same" && live === undefined;
+  return isUnchanged ? unchangedDiff(old, rulesFor(rules, type), type, decide) : decide();
 }
 
-function decideInModule({ oldText, newText }: EncodedPair, options: DiffOptions): Diff {
+function decideInModule(old: object, now: object, options: DiffOptions, likeness: Likeness): Diff {
+  const { oldText, newText, liveText, afterApplyText } = encodeAll(old, now, options, likeness);
   const { rules, type, oldIs } = options;
   const { handle } = rulesFor(rules, type);
-  const result: Diff | string = runtime.call(() =>
-    handle.diff(runtime.buffer(oldText), runtime.buffer(newText), type, oldIs === "state"),
-  );
+
+  const result: Diff | string = runtime.call(() => {
+    const [oldBuffer, newBuffer] = [runtime.buffer(oldText), runtime.buffer(newText)];
+    if (liveText === undefined) return handle.diff(oldBuffer, newBuffer, type, oldIs === "state");
+
+    const afterApply = afterApplyText === undefined ? undefined : runtime.buffer(afterApplyText);
+    return handle.diffLive(oldBuffer, newBuffer, type, runtime.buffer(liveText), afterApply);
+  });
 
   if (typeof result === "string") throw new TypeError(result);
   return result;
 }
 
-/** Encodes as `compare` does, but throws where that warns of hidden state. */
-function encodeStrictly(old: object, now: object, options: DiffOptions, likeness: Likeness): EncodedPair {
-  const live: LiveValues = {
-    replacer: options.replacer,
-    warnings: [],
-    dropped: [],
-    hasSecrets: false,
-    isStrict: true,
-  };
+/** Encodes as `compare` does, but throws where that reports hidden state. */
+function encodeAll(old: object, now: object, options: DiffOptions, likeness: Likeness) {
+  const values = liveValues(options);
   const ignored: Ignored = { depth: 1, has: (steps) => isIgnored(steps, sampleTest(options)) };
-  const pair = encodePair(old, now, live, ignored, likeness);
+  const { oldText, newText } = encodePair(old, now, values, ignored, likeness);
 
-  const hidden = live.warnings[0];
-  if (hidden !== undefined)
-    throw new TypeError(`${hidden.document}: ${hidden.message}; pass a \`replacer\` that returns its data`);
-  return pair;
+  const response = (name: "live" | "liveAfterApply") => {
+    const document = options[name];
+    if (document === undefined) return undefined;
+
+    const inputs = () => JSON.parse(newText as string, unwrapSecrets);
+    const has: Ignored["has"] = (steps, path) => lacksKey(inputs(), steps) || ignored.has(steps, path);
+    return jsonText(document, name, values, { depth: 1, has });
+  };
+  const texts = { oldText, newText, liveText: response("live"), afterApplyText: response("liveAfterApply") };
+
+  const hidden = values.warnings[0];
+  if (hidden !== undefined) {
+    const name = hidden.document === "plan" ? "a response" : hidden.document;
+    throw new TypeError(`${name}: ${hidden.message}; pass a \`replacer\` that returns its data`);
+  }
+  return texts;
 }
 
 function sampleTest({ rules, type }: DiffOptions): SampleTest {

@@ -1,9 +1,8 @@
 // Keeps parsed rules in the module, so that a repeated call does not parse them again.
 
-import { isPlainObject, jsonText } from "../bridge/encode.js";
-import { encodedRules, type RuleObject } from "../bridge/type-rules.js";
+import { isPlainObject } from "../bridge/encode.js";
+import { encodedRuleSet, encodedRules, type RuleObject } from "../bridge/type-rules.js";
 import type { RulesHandle } from "../wasm/diff.js";
-import { checkDefined } from "./arguments.js";
 import { runtime } from "./module.js";
 
 export interface LoadedRules {
@@ -29,8 +28,7 @@ const checked = new WeakSet<object>();
  */
 export function rulesFor(rules: RuleObject, type: string | undefined): LoadedRules {
   if (!checked.has(rules)) {
-    checkDefined(rules);
-    parsed(jsonText(rules, "rules"));
+    parsed(encodedRuleSet(rules) as string);
     checked.add(rules);
   }
 

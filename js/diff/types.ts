@@ -2,15 +2,31 @@
 
 import type { SpelledRules } from "../model/spelled-rules.js";
 
-export interface DiffOptions<Word extends string = string> {
+/** Pass `live`, or else `oldIs`. */
+export type DiffOptions<Word extends string = string> = CommonOptions<Word> & (WithLive | WithoutLive);
+
+interface CommonOptions<Word extends string> {
   /** Maps resource types to property paths, and paths to keywords. The type `*` matches all. */
   rules: SpelledRules<Word>;
   /** Selects the rules. Required if they name a type. */
   type?: string | undefined;
-  /** `"state"` ignores the top-level keys that only `old` has. With `"inputs"`, they count as removed. */
-  oldIs: "inputs" | "state";
   /** Converts each value, like the replacer of `JSON.stringify`, but before `toJSON`. */
   replacer?: ((key: string, value: unknown) => unknown) | undefined;
+}
+
+interface WithLive {
+  /** What the service returns now, in the shape of the inputs. `old` must be the last inputs. */
+  live: object;
+  /** What it returned after the last successful creation or update. Drift that it has too is not sent again. */
+  liveAfterApply?: object | undefined;
+  oldIs?: "inputs" | undefined;
+}
+
+interface WithoutLive {
+  /** `"state"` ignores the top-level keys that only `old` has. With `"inputs"`, they count as removed. */
+  oldIs: "inputs" | "state";
+  live?: object | undefined;
+  liveAfterApply?: object | undefined;
 }
 
 /** Plain data that holds keys, and never a value. A Pulumi dynamic provider can return it from `diff`. */
@@ -21,12 +37,14 @@ export interface Diff {
   atLeast: Diff["action"];
   /** False if `action` is `no-op`. */
   changes: boolean;
-  /** The top-level keys that are added, edited or removed, sorted. */
+  /** The top-level keys that are added, edited or removed, or whose drift updates, sorted. */
   changedKeys: string[];
   /** Those of `changedKeys` that force the replacement. */
   replaces: string[];
-  /** Whether a `unique` property forces the replacement. */
+  /** Whether `unique` or `delete-first` requires deleting the old resource first. */
   deleteBeforeReplace: boolean;
+  /** The paths of the drift that only a replacement could undo, or that the last apply left, sorted. Empty without `live`. */
+  unrepaired: string[];
   /** The top-level `stable` keys, sorted. */
   stables: string[];
   /** The changes in which only the type differs, such as `"80"` against `80`. */

@@ -57,6 +57,7 @@ const copyOf = (result: Diff): Diff => ({
   changedKeys: result.changedKeys.slice(),
   replaces: result.replaces.slice(),
   deleteBeforeReplace: result.deleteBeforeReplace,
+  unrepaired: [],
   stables: result.stables.slice(),
   typeMismatches: result.typeMismatches.slice(),
 });

@@ -16,7 +16,7 @@ export interface PlanEntry {
   type?: string | undefined;
   /** The planned action. Rules never change it. Without it, the rules decide. */
   action?: Action | "destroy" | "noop" | undefined;
-  /** The paths that force the replacement, such as `disks[0].size`. Each covers everything below it. */
+  /** The paths that force the replacement, such as `disks[0].size`. Each covers everything below it. Omit it if the rules say so too. */
   replaces?: readonly string[] | undefined;
   /** Whether destroying the resource loses data. False does not override a type that is known to be stateful. */
   stateful?: boolean | undefined;
@@ -26,6 +26,10 @@ export interface PlanEntry {
   old?: object | null | undefined;
   /** The desired properties, with {@link unknown} for those that are known after apply. Omit them for a deletion. */
   new?: object | null | undefined;
+  /** What the service returns now, as for `diff`. `old` must be the last inputs. No report shows a value from it. */
+  live?: object | undefined;
+  /** What it returned after the last successful creation or update. Requires `live`. */
+  liveAfterApply?: object | undefined;
   /** `"state"` if `old` came from the cloud API, so that top-level properties that `new` omits are not removed. */
   oldIs?: OldIs | undefined;
   /** The addresses of the resources from which its values come. */

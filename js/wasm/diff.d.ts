@@ -12,6 +12,10 @@ export class RulesHandle {
      */
     classifySample(old: number, _new: number, resource_type?: string | null): string | undefined;
     /**
+     * The same for [`diff_live`].
+     */
+    diffLive(old: number, _new: number, resource_type: string | null | undefined, live: number, live_after_apply?: number | null): any;
+    /**
      * Returns the result of [`diff`] as an object, or its refusal as a string.
      */
     diff(old: number, _new: number, resource_type: string | null | undefined, is_state: boolean): any;
@@ -54,6 +58,7 @@ export interface InitOutput {
     readonly resizeBuffer: (a: number, b: number) => number;
     readonly ruleshandle_classifySample: (a: number, b: number, c: number, d: number, e: number) => [number, number];
     readonly ruleshandle_diff: (a: number, b: number, c: number, d: number, e: number, f: number) => [number, number, number];
+    readonly ruleshandle_diffLive: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
     readonly ruleshandle_new: (a: number) => number;
     readonly ruleshandle_refusal: (a: number) => [number, number];
     readonly start: () => void;

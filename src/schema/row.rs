@@ -99,6 +99,8 @@ words! { (test)
         Bookkeeping = "bookkeeping",
         /// Both sides are masked, and the tool does not say whether the value changes.
         NotComparable = "not-comparable",
+        /// An entry's live object has another value, which no report shows. `new` is the input.
+        Drift = "drift",
     }
 }
 

@@ -1,6 +1,7 @@
 //! The generated files: data of the npm package, a schema for editors, and the reference pages for rules and diagnostics.
 
 use json_diff::diagnostic::Code;
+use resource_diff::rules::REFUSED_WARNINGS;
 use serde_json::{Value, json};
 use std::fmt::Write as _;
 use std::fs;
@@ -8,10 +9,11 @@ use std::path::Path;
 use whyreplace::schema::{Family, WordDescription};
 
 /// The files generated from the sources, with their expected contents.
-fn made() -> [(&'static str, String); 5] {
+fn made() -> [(&'static str, String); 6] {
     [
         ("js/generated/catalogue.ts", typescript()),
         ("js/generated/impact.ts", impact_lists()),
+        ("js/generated/refusals.ts", refusals()),
         ("js/generated/rules.schema.json", schema()),
         ("docs/rules.md", reference()),
         ("docs/diagnostics.md", diagnostics()),
@@ -50,6 +52,15 @@ fn typescript() -> String {
     text.truncate(text.trim_end().len());
     text.push_str(";\n");
     text
+}
+
+fn refusals() -> String {
+    format!(
+        "// Generated from crates/resource-diff/src/rules/lint.rs by `npm run update`. Do not edit.\n\n\
+         /** The warnings for which `diff` refuses a rule set, as it does for any error. */\n\
+         export const REFUSED_RULE_CODES: readonly string[] = {};\n",
+        json!(REFUSED_WARNINGS.map(Code::as_str))
+    )
 }
 
 /// The lists that views need for saved reports too, where there is no core to ask.
@@ -177,10 +188,19 @@ last. These rules also apply inside `json` and `yaml` strings, where types may m
 
 In a quoted key, write `\"`, `\\` and `\*` for those literal characters.
 
-A key with dots needs its quotes: `config.sasl.login` is a nested property, and `config["sasl.login"]` is one key. If a rule
-that forces replacement matches nothing, but would match a changed key with quotes, the report names the right spelling, and
-`--fail-on replace` and `destroy` exit with code 2. Inside a string that no rule parses, the report only notes that the rule
-matches nothing.
+A key with dots needs its quotes: `config.sasl.login` is a nested property, and `config["sasl.login"]` is one key.
+
+A rule that forces replacement must be able to match. `diff` throws, and no gate on replacements passes, if the rule misses a
+changed key by a typo or by its quotes, or if its path does not fit a changed value:
+
+| Rule | Value | Write |
+|---|---|---|
+| `disks.0.type` | A list | `disks[0].type` or `disks[*].type` |
+| `boot[0].type` | An object | `boot.type` |
+| `config.engine` | A string | The same, and `"config": "json"` |
+| `$.name`, `/name`, `**.name` | Any | `name` or `*.name`. Quote a literal `$`, `/` or `**`. |
+
+If a value can have either shape, give it its own cost, such as `"config": "mutable"`.
 
 Only `secret` also matches without the quotes, within these limits:
 
@@ -195,8 +215,8 @@ in each family, so a nested `keyed(name)` does not cancel `immutable` on its par
 Between equally long ones, a name precedes a wildcard, and a type precedes `*`. Nothing cancels `secret`.
 In a three-way comparison (`remote`), a parent's `immutable` or `ignore` applies despite more specific rules.
 
-`{"*": {"*": "ignore", "name": "immutable"}}` ignores `name` too. To compare only that key, give it a scope of its own:
-`["optional", "immutable"]`.
+`{"*": {"*": "ignore", "name": "immutable"}}` would ignore `name` too, so it is refused. To compare only that key, give it a
+scope of its own: `["optional", "immutable"]`.
 
 Cost, scope and flag keywords also apply to nested properties. Normalizers apply only at their own path. A suggested rule has
 no effect until you add it to the rule set.
@@ -216,13 +236,12 @@ from left to right.
   `immutable` member forces replacement, unless its own scope or default makes that no change. `allow-extra` excuses no member,
   nor does an inherited `computed`, `backend-default` or `write-only`.
 - **The keys of a `keyed` list are compared under their own rules.** With `default("TCP")`, an omitted protocol matches `"TCP"`.
-  Above 200 elements that match only in that way, position decides.
 - **With `null-is-missing` in the same rule, a null key counts as omitted** for `computed`, `backend-default` and `write-only`.
   With `empty-is-missing`, so does `""`.
 - **An unknown block is assumed to change the values that the old one holds.** It can still add an immutable key, so pass
   `unknown()` for the smallest value that you can, and decide again once it is known.
-- **A secret inside a value turns off a keyword that reads the whole value,** such as `iam-policy` or `ref`. Selectors do not
-  match a secret.
+- **Rules apply inside a secret.** But a secret inside a value turns off a keyword that reads the whole value, such as
+  `iam-policy` or `ref`.
 
 ## Arguments
 

@@ -163,8 +163,14 @@ codes! {
     StableIsInput "stable-is-input" Warning;
     /// A scalar keyword combined with a list or map keyword.
     WordForElements "word-for-elements" Warning;
-    /// `unique` on a property that never replaces the resource.
+    /// `delete-first` on a property that never replaces the resource.
     UniqueInVain "unique-in-vain" Warning;
+    /// A rule that forces replacement has a path in another notation, such as `$.name`, `/name` or `**.name`.
+    PathNotation "path-notation" Warning;
+    /// `semver` before `version-prefix`, which then has no effect.
+    WordOrder "word-order" Warning;
+    /// `increase-only` or `decrease-only` on two strings that have another order as decimals than as versions.
+    OrderAmbiguous "order-ambiguous" Warning;
     /// A cost keyword on an ignored property.
     IgnoredCost "ignored-cost" Warning;
     /// `hashed` on a property that is compared with its remote value.
@@ -173,13 +179,13 @@ codes! {
     RuleReason "rule-reason" Warning;
     /// A pattern that matches nothing in the input.
     RuleUnused "rule-unused" Note;
-    /// An unused rule that forces replacement nearly matches a changed key.
+    /// An unused rule that forces replacement nearly matches a changed key, or does not fit a changed value.
     RuleMisspelled "rule-misspelled" Warning;
     /// An object lacks the key that its `ref` rule reads.
     RefKeyMissing "ref-key-missing" Warning;
-    /// A class instance may hide state behind `toJSON` or a getter. The JavaScript encoder raises it. It is an
-    /// error if a value that may count was skipped.
-    HiddenState "hidden-state" Warning;
+    /// A class instance may hide state behind `toJSON` or a getter. Or a value that JSON lacks was skipped,
+    /// although it may count. The JavaScript encoder raises it.
+    HiddenState "hidden-state" Error;
     /// No type was given, so the rule set's only type is used.
     TypeAssumed "type-assumed" Note;
     /// A type is given, but neither rules nor provider facts.
@@ -226,8 +232,8 @@ codes! {
     ReplacesUnchanged "replaces-unchanged" Warning;
     /// `deleteBeforeReplace` without a replacement.
     DeleteBeforeReplaceInVain "delete-before-replace-in-vain" Warning;
-    /// A replacement creates the new resource while the old one still has a unique value.
-    UniqueStays "unique-stays" Warning;
+    /// An entry's live object differs from its inputs, and no update would restore them.
+    DriftUnrepaired "drift-unrepaired" Note;
     /// A property in state may have been renamed.
     StateRenamed "state-renamed" Note;
     /// The state may predate a property.

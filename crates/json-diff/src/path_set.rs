@@ -25,7 +25,7 @@
 
 use crate::json::{Document, NodeId, NodeKind};
 use crate::path::{Literal, Path, Step, is_hidden_parent, is_like, unquoted_steps};
-use crate::pulumi_value::Scalar;
+use crate::pulumi_value::{Scalar, opened};
 use smallvec::{SmallVec, smallvec};
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
@@ -52,6 +52,8 @@ pub enum ReachedStep<'a> {
 
 #[derive(Clone, Debug, Default)]
 struct PatternNode {
+    /// The number of steps that lead here.
+    depth: usize,
     keys: BTreeMap<String, u32>,
     /// Parts of keys between wildcards, sorted.
     likes: Vec<(Vec<String>, u32)>,
@@ -255,7 +257,27 @@ impl Patterns {
         ends.into_iter()
     }
 
-    /// The same for the patterns that a key without its quotes has led into the mirror.
+    /// The patterns whose next step does not fit a value, each as its ID and the index of that step. A value
+    /// has keys if it may be an object, and elements if it may be a list.
+    pub fn blocked(&self, level: &[u32], has_keys: bool, has_elements: bool) -> Vec<(usize, usize)> {
+        let mut blocked = Vec::new();
+        for node in level.iter().map(|node| self.node(*node)) {
+            let mut children = Level::new();
+            if !has_keys {
+                children.extend(node.key_children());
+            }
+            if !has_elements {
+                children.extend(node.element_children());
+            }
+            if !has_keys && !has_elements {
+                children.extend(node.any);
+            }
+            blocked.extend(self.inside(&children).map(|number| (number, node.depth)));
+        }
+        blocked
+    }
+
+    /// Like [`Self::inside`], for the patterns that a key without its quotes has led into the mirror.
     pub fn inside_unquoted(&self, level: &[u32]) -> Vec<usize> {
         let mut open = Level::from_slice(level);
         let mut ends = Vec::new();
@@ -282,7 +304,8 @@ impl Patterns {
             Step::Match(members) => sorted_entry(&mut parent.matches, members, next),
         };
         if child == next {
-            self.nodes.push(PatternNode::default());
+            let depth = parent.depth + 1;
+            self.nodes.push(PatternNode { depth, ..PatternNode::default() });
         }
         child
     }
@@ -310,11 +333,16 @@ impl PatternNode {
     }
 
     fn children(&self) -> impl Iterator<Item = u32> + '_ {
-        let keys = self.keys.values().copied();
-        let likes = self.likes.iter().map(|entry| entry.1);
-        let elements =
-            self.positions.iter().map(|entry| entry.1).chain(self.matches.iter().map(|entry| entry.1));
-        keys.chain(likes).chain(elements).chain(self.any_element).chain(self.any)
+        self.key_children().chain(self.element_children()).chain(self.any)
+    }
+
+    fn key_children(&self) -> impl Iterator<Item = u32> + '_ {
+        self.keys.values().copied().chain(self.likes.iter().map(|entry| entry.1))
+    }
+
+    fn element_children(&self) -> impl Iterator<Item = u32> + '_ {
+        let selected = self.matches.iter().map(|entry| entry.1);
+        self.positions.iter().map(|entry| entry.1).chain(selected).chain(self.any_element)
     }
 }
 
@@ -448,7 +476,7 @@ pub fn reach(
     value: NodeId,
     level: Level,
     look_into: OpenValue,
-    visit: &mut dyn FnMut(&Document, NodeId, &[u32]),
+    visit: &mut dyn FnMut(&Rc<Document>, NodeId, &[u32]),
 ) {
     let mut pending = vec![(Rc::clone(document), value, level)];
     while let Some((document, value, level)) = pending.pop() {
@@ -496,12 +524,11 @@ fn for_each_child(
     }
 }
 
-/// Whether member `key` equals `value`.
+/// Whether member `key` equals `value`. Either may be a secret.
 pub fn has_member(document: &Document, element: NodeId, key: &str, value: &Literal) -> bool {
-    document
-        .member(element, key)
-        .and_then(|member| Scalar::at(document, member))
-        .is_some_and(|member| member == Scalar::of(value))
+    let is_value = |document: &Document, member| Scalar::at(document, member) == Some(Scalar::of(value));
+    let has_value = |document: &Document, element| opened(document, document.member(element, key)?, is_value);
+    opened(document, element, has_value) == Some(Some(true))
 }
 
 #[cfg(test)]

@@ -4,7 +4,9 @@
 //! module.
 
 use json_diff::buffers::take;
-use resource_diff::{DiffError, DiffOptions, OldIs, RuleSet, classify_sample, diff};
+use resource_diff::{
+    Diff, DiffError, DiffOptions, OldIs, Responses, RuleSet, classify_sample, diff, diff_live,
+};
 use wasm_bindgen::prelude::*;
 
 /// A rule set that lives in the module until it is freed.
@@ -35,10 +37,21 @@ impl RulesHandle {
     ) -> Result<JsValue, JsValue> {
         let old_is = if is_state { OldIs::State } else { OldIs::Inputs };
         let options = DiffOptions { resource_type: resource_type.as_deref(), old_is };
-        match diff(take(old), take(new), self.rules(), options) {
-            Ok(result) => Ok(serde_wasm_bindgen::to_value(&result)?),
-            Err(error) => Ok(error.message.into()),
-        }
+        answer(diff(take(old), take(new), self.rules(), options))
+    }
+
+    /// The same for [`diff_live`].
+    #[wasm_bindgen(js_name = diffLive)]
+    pub fn diff_live(
+        &self,
+        old: u32,
+        new: u32,
+        resource_type: Option<String>,
+        live: u32,
+        live_after_apply: Option<u32>,
+    ) -> Result<JsValue, JsValue> {
+        let responses = Responses { live: take(live), live_after_apply: live_after_apply.map(take) };
+        answer(diff_live(take(old), take(new), responses, self.rules(), resource_type.as_deref()))
     }
 
     /// See [`classify_sample`].
@@ -51,5 +64,12 @@ impl RulesHandle {
 
     fn rules(&self) -> &RuleSet {
         self.0.as_ref().ok().expect_throw("invalid rules")
+    }
+}
+
+fn answer(result: Result<Diff, DiffError>) -> Result<JsValue, JsValue> {
+    match result {
+        Ok(result) => Ok(serde_wasm_bindgen::to_value(&result)?),
+        Err(error) => Ok(error.message.into()),
     }
 }

@@ -8,6 +8,7 @@ use crate::schema::{Action, Certainty, Outcome};
 use crate::secrets::{NameKind, SecretList};
 use json_diff::path::Path;
 use json_diff::path_set::PatternSet;
+use resource_diff::LiveObject;
 use resource_diff::decide::insert_sorted;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -62,6 +63,10 @@ pub struct PlanMetadata {
     pub has_hidden_parents: bool,
     /// The secrecy that all values inherit from the names of removed wrappers.
     pub wrapper_kind: NameKind,
+    /// The resource is an entry of a tool's own list, so the rules are that tool's.
+    pub is_entry: bool,
+    /// What the service returned for such an entry. No report may show a value from it.
+    pub live: Option<LiveObject>,
 }
 
 /// The meaning of the new document.

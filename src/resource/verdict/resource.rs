@@ -2,6 +2,8 @@
 //!
 //! The result is immutable data, from which findings, suggestions and diagnostics are computed on demand.
 
+mod entries;
+
 use super::documents::Documents;
 use super::option_path::option_path;
 use super::plan_metadata::{MinimumAction, PlanMetadata, PlanMismatch};
@@ -10,7 +12,7 @@ use super::secret_keys::SECRET_TESTS;
 use super::undisplayed::merge_undisplayed;
 use crate::providers::pulumi_engine::diff_kind;
 use crate::schema::{
-    Action, Classification, Counts, OldIs, Options, Outcome, PropertyDiff, Resource, Verdict,
+    Action, Classification, Counts, DiffRow, OldIs, Options, Outcome, PropertyDiff, Resource, Verdict,
 };
 use json_diff::diagnostic::Problem;
 use json_diff::diff::{self, DiffSite, DocumentPairs, ListMode, PairId, PathId};
@@ -18,7 +20,8 @@ use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Dialect};
 use json_diff::path::{Path, PathSyntax};
 use json_diff::sort::Order;
-use resource_diff::compare::{Differences, OptionPaths};
+use resource_diff::Drift;
+use resource_diff::compare::{Differences, OldRole, OptionPaths};
 use resource_diff::decide::{ChangeEffect, DecidedSites, OutcomeBuilder, SiteContext, SiteDecision};
 use resource_diff::rules::{Cost, Flag, Rules};
 use std::borrow::Cow;
@@ -39,6 +42,10 @@ pub struct ResourceDecision {
     pub plan_metadata: Rc<PlanMetadata>,
     /// Where plan and values disagree.
     pub mismatch: PlanMismatch,
+    /// Where an entry's live object differs from its new inputs.
+    pub drift: Drift,
+    /// Whether the differences that the rules settle are no findings.
+    hides_settled: bool,
     minimum: MinimumAction,
     /// The outcome without normalizers.
     plain: OutcomeBuilder,
@@ -88,6 +95,7 @@ impl ResourceDecision {
         let (found, paths) = diff::find(documents.pair(), options.dialect, lists);
         let (mut option_paths, option_problems) = parse_option_paths(&options);
         option_paths.undisplayed = plan_metadata.undisplayed.clone();
+        option_paths.old_role = old_role(&options, &plan_metadata);
 
         let mut differences = Differences::new(pairs, paths, rules, Rc::new(option_paths));
         if found.shifts.iter().any(|list| needs_positions(&differences, &plan_metadata, *list)) {
@@ -109,6 +117,8 @@ impl ResourceDecision {
             spelling: found.spelling,
             plan_metadata,
             mismatch: PlanMismatch::default(),
+            drift: Drift::default(),
+            hides_settled: false,
             minimum: MinimumAction::default(),
             plain: OutcomeBuilder::default(),
             combined: OutcomeBuilder::default(),
@@ -116,7 +126,7 @@ impl ResourceDecision {
         };
 
         if documents.lifecycle().is_none() {
-            decision.decide_outcomes(&found.sites);
+            decision.decide_outcomes(&found.sites, documents);
         }
         if decision.plan_metadata.stated.is_some() {
             decision.mismatch = plan_mismatch(
@@ -136,17 +146,33 @@ impl ResourceDecision {
     }
 
     /// Classifies and decides each site, then derives the outcomes with and without normalizers.
-    fn decide_outcomes(&mut self, sites: &[DiffSite]) {
+    fn decide_outcomes(&mut self, sites: &[DiffSite], documents: &Documents) {
         let classifications = self.sites.decide(sites);
+        let metadata = Rc::clone(&self.plan_metadata);
+        self.drift = entries::settle(&mut self.sites, documents, &metadata);
+        self.hides_settled = metadata.is_entry && entries::is_explained(&self.sites, &self.drift, &metadata);
+        let hides_all_settled = self.hides_settled && entries::hide_settled(&mut self.sites, &metadata);
         self.exempt_consequences();
-        merge_undisplayed(&mut self.sites.differences, &mut self.sites.decisions, &self.plan_metadata);
+        merge_undisplayed(&mut self.sites.differences, &mut self.sites.decisions, &metadata);
 
         self.combined = self.sites.combined_outcome();
-        self.plain = if self.sites.differences.rules().have_equality() {
+        self.plain = if self.sites.differences.rules().have_equality() && !hides_all_settled {
             self.sites.plain_outcome(&self.sites.differences, sites, &classifications)
         } else {
             self.combined.clone()
         };
+        if !self.drift.repaired.is_empty() {
+            self.combined.add_update();
+            self.plain.add_update();
+        }
+    }
+
+    /// Whether a row inside a value that was compared again is one of the settled differences that are hidden.
+    pub fn hides_row(&self, row: &DiffRow) -> bool {
+        let is_named = |path| {
+            Path::parse(path, PathSyntax::Own).is_ok_and(|path| self.plan_metadata.replace_paths.meet(&path))
+        };
+        self.hides_settled && entries::is_settled(row.class) && !row.forces_replace && !is_named(&row.path)
     }
 
     /// Whether the outcome comes from a second comparison, by position, so that it cannot be derived from the
@@ -256,7 +282,8 @@ impl ResourceDecision {
     fn verdict(&self, documents: &Documents) -> Verdict {
         let Outcome { action, at_least, certainty, replaces } = self.verdict_outcome(documents);
         let mut surviving = self.sites.decisions.iter().filter(|decision| decision.has_effect());
-        let [stables, _] = self.sites.flagged(documents.pair(), Flag::Stable);
+        let [mut stables, _] = self.sites.flagged(documents.pair(), Flag::Stable);
+        stables.retain(|name| self.drift.repaired.iter().all(|path| path.name() != Some(name)));
         Verdict {
             action,
             at_least,
@@ -267,7 +294,7 @@ impl ResourceDecision {
                 && self
                     .options
                     .delete_before_replace
-                    .unwrap_or_else(|| self.sites.replaces_unique(&|property| self.can_replace(property))),
+                    .unwrap_or_else(|| self.sites.deletes_first(&|property| self.can_replace(property))),
             stables,
             reasons: self.reasons(),
             changes_id: action == Action::Update && surviving.any(|decision| decision.effect.changes_id),
@@ -361,6 +388,7 @@ impl ResourceDecision {
             return Counts { real: document.len(document.root()), ..Counts::default() };
         }
         let mut counts = Counts { unchanged: self.unchanged, spelling: self.spelling, ..Counts::default() };
+        counts.real = self.drift.repaired.len() as u32;
         for decision in &self.sites.decisions {
             counts.add_one(decision.classification);
         }
@@ -400,6 +428,16 @@ impl ResourceDecision {
     pub fn can_replace(&self, property: &str) -> bool {
         self.plan_metadata.stated.is_some() || !self.sites.differences.rules().are_faulty_for(property)
     }
+}
+
+/// Other tools have applied their own rules for `write-only` values before they state an action.
+fn old_role(options: &Options, plan_metadata: &PlanMetadata) -> OldRole {
+    if plan_metadata.live.is_some() {
+        return OldRole::LastInputs;
+    }
+
+    let follows_rules = plan_metadata.stated.is_none() || plan_metadata.is_entry;
+    if options.old_is == Some(OldIs::Inputs) && follows_rules { OldRole::Inputs } else { OldRole::Unstated }
 }
 
 /// Whether rules, options or the plan refer to a list's elements by position.

@@ -7,12 +7,14 @@ use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Limits, ParseFailure, Source};
 use resource_diff::name_list::listed;
 use resource_diff::rules::{
-    ANY_TYPE, Cost, Flag, Rule, RuleTable, Rules, Scope, Term, Word, check, compile, names, type_warnings,
+    ANY_TYPE, Cost, Flag, Rule, RuleTable, Rules, Scope, Term, Word, check, check_set, compile, is_refused,
+    names, type_warnings,
 };
 
 use indexmap::IndexMap;
 use json_diff::path::Path;
-use std::cell::RefCell;
+use json_diff::sort::Gather;
+use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -21,6 +23,8 @@ use std::rc::Rc;
 pub struct PairRules {
     pub rules: Rc<Rules>,
     problems: Vec<Problem>,
+    /// The refused rules of all types.
+    refused: Vec<Problem>,
     source: Source,
 }
 
@@ -45,11 +49,17 @@ impl PairRules {
         })
     }
 
-    fn compile(ReadRules { set, source, problems }: &ReadRules, type_name: Option<&str>) -> PairRules {
+    fn compile(read: &ReadRules, type_name: Option<&str>) -> PairRules {
+        let ReadRules { set, source, problems, .. } = read;
         let (mut rules, own) = compile(set, type_name);
         let problems: Vec<Problem> = problems.iter().cloned().chain(own).collect();
         rules.record_errors(problems.iter().chain(&check(&rules)));
-        PairRules { rules: Rc::new(rules), problems, source: source.clone() }
+        PairRules {
+            rules: Rc::new(rules),
+            problems,
+            refused: read.refused().to_vec(),
+            source: source.clone(),
+        }
     }
 
     /// Diagnoses the rules. The problems in `unused` and `mistakes` were found by applying them.
@@ -61,10 +71,16 @@ impl PairRules {
     ) -> Vec<Diagnostic> {
         let mut problems = self.problems.clone();
         problems.extend(check(rules));
+        add_new(&mut problems, &self.refused);
         problems.extend(first_of(mistakes.into_iter(), "rules look mistaken."));
         problems.extend(first_of(unused.into_iter(), "patterns match nothing."));
         diagnostics(problems, Input::Rules, &self.source)
     }
+}
+
+fn add_new(problems: &mut Vec<Problem>, others: &[Problem]) {
+    let mut known: BTreeSet<_> = problems.iter().map(Problem::identity).gather();
+    problems.extend(others.iter().filter(|other| known.insert(other.identity())).cloned());
 }
 
 /// Rules by address (if there are any for it), type, and the paths that a plan adds.
@@ -126,6 +142,7 @@ impl PlanRules {
             problems.extend(conflicts);
             problems.extend(check(&rules));
         }
+        add_new(&mut problems, self.read.refused());
 
         let mut unused = names(set).filter(|name| used.is_some_and(|used| !used.contains(name))).peekable();
         if unused.peek().is_some() {
@@ -150,6 +167,7 @@ pub struct ReadRules {
     pub set: RuleTable,
     pub source: Source,
     pub problems: Vec<Problem>,
+    refused: OnceCell<Vec<Problem>>,
 }
 
 impl ReadRules {
@@ -157,12 +175,21 @@ impl ReadRules {
         match parsing::read(text, Limits::default()) {
             Ok(document) => {
                 let (set, problems) = RuleTable::read(&document);
-                ReadRules { set, source: document.source().clone(), problems }
+                ReadRules { set, source: document.source().clone(), problems, ..ReadRules::default() }
             }
             Err(ParseFailure { source, problem, .. }) => {
-                ReadRules { set: RuleTable::default(), source, problems: vec![problem] }
+                ReadRules { source, problems: vec![problem], ..ReadRules::default() }
             }
         }
+    }
+
+    /// The rules for which `diff` refuses the whole set, although each can be read.
+    fn refused(&self) -> &[Problem] {
+        self.refused.get_or_init(|| {
+            let mut problems = check_set(&self.set);
+            problems.retain(|problem| is_refused(problem.code));
+            problems
+        })
     }
 }
 

@@ -62,9 +62,13 @@ impl Differences {
         }
     }
 
-    /// The differences inside a site that is one difference only because a side is secret. Their paths are
-    /// sensitive.
+    /// The differences inside a site that is one difference only because a side is secret, if rules lead
+    /// there, and one of them has an effect. Their paths are sensitive.
     pub(crate) fn inside_secret(&self, site: DiffSite) -> Option<Differences> {
+        if self.is_plain(site) || !self.rules().patterns().lead_inside(self.rule_state(site.path).level()) {
+            return None;
+        }
+
         let (old, is_old_secret) = self.normal_value(site, Side::Old)?;
         let (new, is_new_secret) = self.normal_value(site, Side::New)?;
         if site.kind != ChangeKind::Update || !(is_old_secret || is_new_secret) {
@@ -82,7 +86,10 @@ impl Differences {
 
         let mut nested = self.trial(site);
         nested.compare_values(DiffSite { path: PathId::ROOT, kind: site.kind }, old, new, terms);
-        Some(nested)
+
+        // Two values of different kinds differ only as a whole.
+        let is_inner = |part: &Difference| part.classification.has_effect() && part.site.path != PathId::ROOT;
+        nested.all.iter().any(is_inner).then_some(nested)
     }
 
     /// Returns a site's two normalized values as JSON; `None` for a side that is missing or not visible.
@@ -141,11 +148,17 @@ impl Differences {
         let state = self.rule_state(site.path);
         // The walk does not enter special values such as secrets. If a nested rule or a scope could apply
         // inside one, use `apply_words`, which unwraps it.
-        let has_words_inside = state.leads_on() || state.resolved.scope.is_some();
+        let has_words_inside =
+            state.leads_on() || state.resolved.scope.is_some() || self.old_role().has_service_keys();
         let leads_into_special = has_words_inside && !self.is_plain(site);
         let has_words = !state.resolved.equalities().is_empty() || leads_into_special;
         if plain.has_effect() && has_words {
             self.apply_words(site);
+        } else if plain == Classification::Ignored(SettledBy::Scope)
+            && let Some(content) = self.inside_secret(site)
+        {
+            // A nested scope makes a part of an ignored secret count.
+            self.push(site, combined(&content.all));
         } else {
             self.push(site, plain);
         }
@@ -277,6 +290,7 @@ impl Differences {
             (NormalValue::Scalar(old), NormalValue::Scalar(new)) => {
                 Some(match scalars(self.pair_at(site.path).dialect, old, new) {
                     Equality::Same => Classification::Same(SettledBy::Rule),
+                    _ if self.old_role().converts(old, new) => Classification::Same(SettledBy::Rule),
                     equality => equality.into(),
                 })
             }

@@ -264,8 +264,22 @@ pub fn key_names(terms: &[Term]) -> Option<Vec<String>> {
 }
 
 /// The key of a keyed list element: its members with these names, some of which may be absent. `None` if one is
-/// not a known scalar. A secret scalar counts as its content, and a parsed string as its document.
+/// not a known scalar. A secret counts as its content, and a parsed string as its document.
 pub fn key_of(
+    rules: &Rules,
+    document: &Rc<Document>,
+    element: NodeId,
+    names: &[String],
+    state: &RuleState,
+) -> Option<Vec<u8>> {
+    if pulumi_value::type_of(document, element) == ValueType::Secret {
+        let (document, element, _) = unwrapped(document, element)?;
+        return key_of_object(rules, &document, element, names, state);
+    }
+    key_of_object(rules, document, element, names, state)
+}
+
+fn key_of_object(
     rules: &Rules,
     document: &Rc<Document>,
     element: NodeId,
@@ -297,6 +311,21 @@ pub fn key_of(
         }
     }
     Some(key)
+}
+
+/// A value without its secret marker, and whether it had one. `None` if it is unknown or masked.
+pub fn unwrapped(document: &Rc<Document>, node: NodeId) -> Option<(Rc<Document>, NodeId, bool)> {
+    let is_masked_or_unknown =
+        matches!(pulumi_value::type_of(document, node), ValueType::Secret | ValueType::Unknown);
+    if !is_masked_or_unknown && !pulumi_value::is_special(document, node) {
+        return Some((Rc::clone(document), node, false));
+    }
+
+    let (document, node) = match pulumi_value::open(document, node)? {
+        Opened::Here(inner) => (Rc::clone(document), inner),
+        Opened::Text(inner) => (Rc::new(inner), NodeId::ROOT),
+    };
+    (!pulumi_value::is_unknown(&document, node)).then_some((document, node, true))
 }
 
 fn known_scalar(document: &Document, node: NodeId) -> Option<Scalar<'static>> {

@@ -31,7 +31,7 @@ use super::scope::{self, Exclusion};
 use crate::engine_keys::{DEFAULTS, is_record};
 use crate::kinds::{Classification, SettledBy};
 use crate::normalize::{self, NormalValue};
-use crate::rules::{Cost, Rule, RuleState, Rules, Scope, Term};
+use crate::rules::{Rule, RuleState, Rules, Scope, Term};
 use json_diff::diagnostic::Code;
 use json_diff::diff::{
     DiffSite, DocumentPair, DocumentPairs, DocumentRefs, NodePair, PairId, PathId, PathPart, PathTree,
@@ -333,12 +333,15 @@ impl Differences {
         if self.is_in_ignore_changes(site) {
             return Some(Classification::Ignored(SettledBy::Option));
         }
-        let state = self.rule_state(site.path);
-        scope::exclusion(&self.pairs, &self.paths, site, self.rules(), state).map(|exclusion| match exclusion
-        {
-            Exclusion::Counted => Classification::Computed,
-            Exclusion::Shown => Classification::Ignored(SettledBy::Scope),
-        })
+
+        let (state, role) = (self.rule_state(site.path), self.old_role());
+        match scope::exclusion(&self.pairs, &self.paths, site, self.rules(), state, role) {
+            Some(Exclusion::Counted) => Some(Classification::Computed),
+            Some(Exclusion::Shown) => Some(Classification::Ignored(SettledBy::Scope)),
+            None => {
+                (role.has_service_keys() && self.is_made_by_service(site)).then_some(Classification::Computed)
+            }
+        }
     }
 
     /// Compares a site's two values without normalizers.
@@ -417,7 +420,7 @@ impl Differences {
             || self.rules().patterns().lead_inside(state.level())
             || state.resolved.scope.is_some()
             || state.resolved.equality.is_some()
-            || matches!(state.resolved.cost(), Cost::IncreaseOnly | Cost::DecreaseOnly)
+            || state.resolved.cost().has_direction()
             || !self.option_paths.ignore_changes.is_empty()
             || !self.option_paths.replace_on_changes.is_empty()
     }

@@ -52,9 +52,12 @@ impl Differences {
 
         let key_rules = KeyRules::new(self, base, names);
         if let Some(key_rules) = &key_rules {
-            pairing.by_relation(MAX_UNMATCHED_KEYS, &mut |old, new| {
+            let is_matched = pairing.by_relation(MAX_UNMATCHED_KEYS, &mut |old, new| {
                 key_rules.match_keys(self, olds[old as usize], news[new as usize])
             });
+            if !is_matched {
+                self.problems.push((Code::TooManyToMatch, base));
+            }
         }
 
         for (old, new) in pairing.new_of_old.iter().enumerate() {

@@ -96,7 +96,8 @@ impl Differences {
         let inherited = state.resolved.scope.as_ref();
         let has_scope =
             inherited.is_some_and(|(rule, _)| rule.words.iter().any(|term| is_exclusion(term.word)));
-        if !has_scope && !rules.have_below(state.level(), needs_both_sides) {
+        let has_exclusion = has_scope || self.old_role().has_service_keys();
+        if !has_exclusion && !rules.have_below(state.level(), needs_both_sides) {
             return;
         }
 

@@ -1,12 +1,13 @@
 //! Matches paths from options. They use Pulumi's syntax and always select list elements by index.
 
+use super::old_role::OldRole;
 use json_diff::diff::DiffSite;
 use json_diff::json::{Document, NodeId};
 use json_diff::kinds::ChangeKind;
 use json_diff::path::{Path, Step};
 use json_diff::path_set::PatternSet;
 
-/// Paths that the caller gives beside the rules.
+/// Paths and settings that the caller gives beside the rules.
 #[derive(Debug, Default)]
 pub struct OptionPaths {
     /// The `ignoreChanges` paths.
@@ -17,6 +18,7 @@ pub struct OptionPaths {
     pub undisplayed: PatternSet,
     /// Without them, a path selects every list element by its index, and so holds no value.
     pub secret_tests: Option<SecretTests>,
+    pub old_role: OldRole,
 }
 
 /// Says which keys of list elements must stay out of paths.

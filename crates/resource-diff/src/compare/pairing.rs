@@ -77,6 +77,9 @@ impl Pairing {
             (0..).zip(partners).filter(|(_, partner)| partner.is_none()).map(|(index, _)| index).collect()
         };
         let (olds, news) = (free(&self.new_of_old), free(&self.old_of_new));
+        if olds.is_empty() || news.is_empty() {
+            return true;
+        }
         if olds.len().max(news.len()) > limit {
             return false;
         }

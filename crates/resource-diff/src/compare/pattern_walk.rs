@@ -13,7 +13,7 @@ pub fn reach(
     document: &Rc<Document>,
     value: NodeId,
     level: Level,
-    visit: &mut dyn FnMut(&Document, NodeId, &[u32]),
+    visit: &mut dyn FnMut(&Rc<Document>, NodeId, &[u32]),
 ) {
     let look_into = |document: &Rc<Document>, node: NodeId, level: &[u32]| {
         looked_into(document, node, rules.equalities_at(level))
@@ -28,7 +28,7 @@ pub fn reach_into_strings(
     document: &Rc<Document>,
     value: NodeId,
     level: Level,
-    visit: &mut dyn FnMut(&Document, NodeId, &[u32]),
+    visit: &mut dyn FnMut(&Rc<Document>, NodeId, &[u32]),
 ) {
     let look_into = |document: &Rc<Document>, node: NodeId, level: &[u32]| {
         let declared = looked_into(document, node, rules.equalities_at(level));
@@ -44,7 +44,7 @@ pub fn reach_into_strings(
 }
 
 /// The value to descend into: a secret's content, an embedded document, or the value itself.
-fn looked_into(document: &Rc<Document>, node: NodeId, terms: &[Term]) -> Option<NestedValue> {
+pub fn looked_into(document: &Rc<Document>, node: NodeId, terms: &[Term]) -> Option<NestedValue> {
     let is_one = has_equality(terms, EqualityWord::OneOrMany);
     let (document, node) = if pulumi_value::is_special(document, node) {
         match pulumi_value::open(document, node)? {

@@ -1,12 +1,14 @@
 //! Determines whether scope rules exclude a difference.
 
-use crate::rules::{ResolvedRules, Rule, RuleState, Rules, Scope, Term, Word};
+use super::old_role::OldRole;
+use crate::normalize::{self, NormalValue};
+use crate::rules::{ResolvedRules, Rule, RuleState, Rules, Scope, Term, Word, equalities};
 use json_diff::diff::{DiffSite, DocumentPairs, NodePair, PathTree, Side};
 use json_diff::json::{Document, Member, NodeId, NodeKind};
 use json_diff::kinds::ChangeKind;
 use json_diff::path::{Literal, Step};
 use json_diff::path_set::ReachedStep;
-use json_diff::pulumi_value::{Scalar, content_hash};
+use json_diff::pulumi_value::{Scalar, content_hash, opened};
 
 /// How a site is kept out of the comparison.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,14 +27,20 @@ pub fn exclusion(
     site: DiffSite,
     rules: &Rules,
     state: &RuleState,
+    role: OldRole,
 ) -> Option<Exclusion> {
     let (rule, is_direct) = state.resolved.scope.as_ref()?;
     // A list that both sides set is compared whole, so an inherited `computed`, `write-only` or
     // `backend-default` excludes nothing inside its elements.
     let applies = || *is_direct || !is_in_list(pairs, paths, site, rule);
 
+    let has_old = |test: &dyn Fn(&Document, NodeId) -> bool| {
+        let document = pairs.documents(paths.pair_of(site.path)).old;
+        paths.values(site.path).old.is_some_and(|node| test(document, node))
+    };
+
     let mut exclusion = None;
-    for term in &rule.words {
+    for term in rule.words.iter().filter(|term| role.honors(term)) {
         let Word::Scope(scope) = term.word else { continue };
         let is_only_old = site.kind == ChangeKind::Delete;
         let extra_key = || if is_only_old && !is_direct { paths.last_key(pairs, site.path) } else { None };
@@ -46,13 +54,22 @@ pub fn exclusion(
                 exclusion = Some(Exclusion::Shown);
             }
             Scope::BackendDefault
-                if is_only_old && applies() && is_one_of(term, old_scalar(pairs, paths, site).as_ref()) =>
+                if is_only_old
+                    && applies()
+                    && has_old(&|document, node| is_default(&state.resolved, term, document, node)) =>
             {
                 exclusion = Some(Exclusion::Shown);
             }
             Scope::Ignore | Scope::IgnoreLocal => exclusion = Some(Exclusion::Shown),
             Scope::AllowExtra if extra_key().is_some() => exclusion = Some(Exclusion::Shown),
             Scope::IgnoreKeys if extra_key().is_some_and(|key| matches_any(term, &key)) => {
+                exclusion = Some(Exclusion::Shown);
+            }
+            Scope::IgnoreKeys
+                if is_only_old
+                    && paths.ends_with_key(site.path)
+                    && has_old(&|document, node| holds_only_ignored_keys(term, document, node)) =>
+            {
                 exclusion = Some(Exclusion::Shown);
             }
             Scope::Asset if !is_direct && has_hash_beside(pairs, paths, site) => {
@@ -104,12 +121,8 @@ pub fn is_unset(rules: &Rules, state: &RuleState, document: &Document, node: Nod
     match document.kind(node) {
         NodeKind::Null => true,
         NodeKind::List => document.len(node) == 0,
-        NodeKind::Map => optional.has("{}") && document.members(node).all(is_kept),
-        _ => {
-            let value = Scalar::at(document, node);
-            !optional.has("{}")
-                && optional.arguments.iter().any(|argument| value == Some(Scalar::of(argument)))
-        }
+        NodeKind::Map if optional.has("{}") => document.members(node).all(is_kept),
+        _ => !optional.has("{}") && is_argument(&state.resolved, optional, document, node),
     }
 }
 
@@ -117,40 +130,72 @@ pub fn is_unset(rules: &Rules, state: &RuleState, document: &Document, node: Nod
 /// excuses no member, since it did not excuse the block.
 pub fn is_excused_member(
     resolved: &ResolvedRules,
+    role: OldRole,
     kind: ChangeKind,
     document: &Document,
     node: NodeId,
 ) -> bool {
     let Some((rule, true)) = &resolved.scope else { return false };
-    rule.words.iter().any(|term| match (term.word, kind) {
+    rule.words.iter().filter(|term| role.honors(term)).any(|term| match (term.word, kind) {
         (Word::Scope(Scope::Ignore | Scope::IgnoreLocal), ChangeKind::Add | ChangeKind::Delete)
         | (Word::Scope(Scope::WriteOnly), ChangeKind::Add)
         | (Word::Scope(Scope::Computed), ChangeKind::Delete) => true,
         (Word::Scope(Scope::BackendDefault), ChangeKind::Delete) => {
-            is_one_of(term, Scalar::at(document, node).as_ref())
+            is_default(resolved, term, document, node)
         }
+        (Word::Scope(Scope::IgnoreKeys), ChangeKind::Delete) => holds_only_ignored_keys(term, document, node),
         _ => false,
     })
 }
 
-/// Whether `ignore-keys` says that a member of a removed block is the service's. Like `allow-extra`, a bare `*`
-/// does not, because it also takes the user's keys.
-pub fn is_ignored_key(resolved: &ResolvedRules, key: &str) -> bool {
+/// Whether `ignore-keys` says that a member of a removed block is the service's.
+pub fn is_ignored_key(resolved: &ResolvedRules, role: OldRole, key: &str) -> bool {
     let is_inherited = matches!(resolved.scope, Some((_, false)));
     is_inherited
         && resolved
             .scope(Scope::IgnoreKeys)
-            .is_some_and(|term| matches_any(term, key) && !matches_any(term, ""))
+            .is_some_and(|term| role.honors(term) && is_service_key(term, key))
 }
 
-fn old_scalar<'p>(pairs: &'p DocumentPairs, paths: &PathTree, site: DiffSite) -> Option<Scalar<'p>> {
-    Scalar::at(pairs.documents(paths.pair_of(site.path)).old, paths.values(site.path).old?)
+/// Like `allow-extra`, a bare `*` also matches the user's keys, so it does not show who set one.
+fn is_service_key(ignore_keys: &Term, key: &str) -> bool {
+    matches_any(ignore_keys, key) && !matches_any(ignore_keys, "")
 }
 
-/// Whether a value is one of the arguments. Always true without any.
-fn is_one_of(term: &Term, value: Option<&Scalar>) -> bool {
-    let is = |argument: &Literal| value.is_some_and(|value| *value == Scalar::of(argument));
-    term.arguments.is_empty() || term.arguments.iter().any(is)
+/// Whether a value is a map that exists only for the service's keys.
+fn holds_only_ignored_keys(ignore_keys: &Term, document: &Document, node: NodeId) -> bool {
+    let holds_only_those = |document: &Document, map| {
+        document.kind(map) == NodeKind::Map
+            && document.len(map) > 0
+            && document.members(map).all(|member| is_service_key(ignore_keys, &document.str(member.key)))
+    };
+    opened(document, node, holds_only_those) == Some(true)
+}
+
+/// Whether `backend-default` accepts a value. Without arguments, it accepts any.
+fn is_default(resolved: &ResolvedRules, term: &Term, document: &Document, node: NodeId) -> bool {
+    term.arguments.is_empty() || is_argument(resolved, term, document, node)
+}
+
+/// Whether a value equals an argument of a scope keyword, as written or after the normalizers before that keyword.
+fn is_argument(resolved: &ResolvedRules, term: &Term, document: &Document, node: NodeId) -> bool {
+    let own_words = match &resolved.scope {
+        Some((rule, true)) => rule.words.as_slice(),
+        _ => &[],
+    };
+    let earlier = equalities(own_words.split(|word| word == term).next().unwrap_or_default());
+
+    let is_one = |document: &Document, node| {
+        let Some(value) = Scalar::at(document, node) else { return false };
+        term.arguments.iter().map(Scalar::of).any(|argument| are_equal(&earlier, value.clone(), argument))
+    };
+    opened(document, node, is_one) == Some(true)
+}
+
+fn are_equal<'d>(terms: &[Term], value: Scalar<'d>, argument: Scalar<'d>) -> bool {
+    value == argument
+        || normalize::apply(terms, NormalValue::Scalar(value), NormalValue::Scalar(argument))
+            .is_ok_and(|pair| pair.is_one_value())
 }
 
 /// Whether a key matches a glob argument, in which `*` matches any characters.

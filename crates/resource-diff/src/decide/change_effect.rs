@@ -1,6 +1,6 @@
 //! The cost of one difference, as a range of actions.
 
-use crate::kinds::Action;
+use crate::kinds::{Action, Classification};
 
 /// A difference's cost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,6 +22,15 @@ impl Default for ChangeEffect {
 impl ChangeEffect {
     pub const NONE: ChangeEffect =
         ChangeEffect { least: Action::NoOp, most: Action::NoOp, changes_id: false };
+
+    /// An unknown or masked difference may be a no-op.
+    pub(super) fn for_class(self, classification: Classification) -> ChangeEffect {
+        if classification == Classification::Different {
+            self
+        } else {
+            ChangeEffect { least: Action::NoOp, ..self }
+        }
+    }
 
     /// Combines two effects.
     #[must_use]

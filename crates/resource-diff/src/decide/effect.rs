@@ -5,11 +5,12 @@
 use super::change_effect::ChangeEffect;
 use super::members::MemberCosts;
 use super::normalized_cost::{Amount, goes_allowed_way};
-use crate::compare::Differences;
+use crate::compare::{Difference, Differences};
 use crate::kinds::{Action, Classification, OldIs, Outcome};
+use crate::normalize;
 use crate::rules::{Cost, EqualityWord, ResolvedRules, Scope, has_equality};
 use crate::syntax::cursor::Cursor;
-use json_diff::diff::{DiffSite, DocumentRefs};
+use json_diff::diff::{DiffSite, DocumentRefs, Side};
 use json_diff::json::{NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Dialect};
 use json_diff::path::{Path, Step};
@@ -108,6 +109,13 @@ impl<'a> SiteContext<'a> {
     /// The cost if the difference is real.
     #[inline]
     pub fn effect(&self) -> ChangeEffect {
+        if self.differences.may_have_been_set(self.site) {
+            return ChangeEffect { least: Action::Update, most: Action::Update, changes_id: false };
+        }
+        if let Some(content) = self.differences.inside_secret(self.site) {
+            return self.effect_of_content(&content);
+        }
+
         let cost = self.resolved().cost();
         let is_replace = match cost {
             Cost::Mutable | Cost::ChangesId => false,
@@ -123,14 +131,39 @@ impl<'a> SiteContext<'a> {
         own.and(self.effect_inside(&|_| true))
     }
 
-    /// The cost for a classification. An unknown or masked difference may be a no-op.
+    /// A secret is one difference, so that no path leads into it. It costs what the differences in it do.
+    fn effect_of_content(&self, content: &Differences) -> ChangeEffect {
+        let parts = content.all.iter().filter(|part| part.classification.has_effect());
+        parts.fold(ChangeEffect::NONE, |effect, part| {
+            let context = SiteContext::new(content, self.old_is, part.site);
+            effect.and(context.effect_as(part).for_class(part.classification))
+        })
+    }
+
+    /// The cost of the difference at this site. Exchanging one keyed element for another costs as much as
+    /// editing one into the other.
+    pub(super) fn effect_as(&self, difference: &Difference) -> ChangeEffect {
+        let Some(range) = difference.replaced_by.clone() else { return self.effect() };
+
+        let parts = self.differences.exchanged[range].iter().filter(|part| part.classification.has_effect());
+        parts.fold(ChangeEffect::NONE, |effect, part| {
+            effect.and(
+                SiteContext::new(self.differences, self.old_is, part.site).effect_of(part.classification),
+            )
+        })
+    }
+
+    /// The cost for a classification.
     pub fn effect_of(&self, classification: Classification) -> ChangeEffect {
-        let effect = self.effect();
-        if classification == Classification::Different {
-            effect
-        } else {
-            ChangeEffect { least: Action::NoOp, ..effect }
-        }
+        self.effect().for_class(classification)
+    }
+
+    /// Whether a test holds for this difference, or for one inside its secret. The test must keep no path.
+    pub(crate) fn has_part(&self, test: &dyn Fn(&SiteContext) -> bool) -> bool {
+        let Some(content) = self.differences.inside_secret(self.site) else { return test(self) };
+
+        let mut parts = content.all.iter().filter(|part| part.classification.has_effect());
+        parts.any(|part| SiteContext::new(&content, self.old_is, part.site).has_part(test))
     }
 
     /// Whether a fallback rule says what omitting the value means.
@@ -154,12 +187,36 @@ impl<'a> SiteContext<'a> {
             && self.effect_inside(&is_fallback).most != Action::Replace
     }
 
-    /// Whether a numeric cost rule has a non-numeric side, so any change replaces.
+    /// Whether a cost for one direction forces replacement because it cannot order the two values.
     pub fn misses_a_number(&self) -> bool {
         let cost = self.resolved().cost();
-        matches!(cost, Cost::IncreaseOnly | Cost::DecreaseOnly)
-            && !self.amounts().iter().all(Amount::is_ordered)
-            && !goes_allowed_way(cost, &self.amounts())
+        if !cost.has_direction() {
+            return false;
+        }
+
+        let amounts = self.amounts();
+        let are_ordered = match &amounts {
+            [Amount::Ordered(old), Amount::Ordered(new)] => {
+                old.is_comparable(new, self.resolved().equalities())
+            }
+            _ => false,
+        };
+        !are_ordered && !goes_allowed_way(cost, &amounts)
+    }
+
+    /// Whether a cost for one direction gives another action if two strings are versions instead of decimals.
+    pub(crate) fn has_ambiguous_order(&self) -> bool {
+        let sides = match self.resolved().cost() {
+            Cost::IncreaseOnly => [Side::Old, Side::New],
+            Cost::DecreaseOnly => [Side::New, Side::Old],
+            _ => return false,
+        };
+        let [Some((low, _)), Some((high, _))] =
+            sides.map(|side| self.differences.normal_value(self.site, side))
+        else {
+            return false;
+        };
+        normalize::is_order_ambiguous(self.resolved().equalities(), low, high)
     }
 
     /// Whether each side has a value, its own or a default.
@@ -287,6 +344,12 @@ impl OutcomeBuilder {
                 self.replaces.push(property);
             }
         }
+    }
+
+    /// Adds an update that no difference stands for.
+    pub fn add_update(&mut self) {
+        self.action = self.action.max(Action::Update);
+        self.at_least = self.at_least.max(Action::Update);
     }
 
     pub fn outcome(&self) -> Outcome {

@@ -15,16 +15,18 @@
 
 use super::change_effect::ChangeEffect;
 use super::normalized_cost::{Amount, equals_missing, goes_allowed_way};
-use crate::compare::{Differences, is_excused_member, is_ignored_key, is_unset, single_state};
+use crate::compare::{
+    Differences, OldRole, is_excused_member, is_ignored_key, is_unset, single_state, unwrapped,
+};
 use crate::engine_keys::is_record;
 use crate::kinds::Action;
 use crate::normalize::{self, NormalValue};
 use crate::rules::{Cost, EqualityWord, ResolvedRules, RuleState, Rules, Term, has_equality};
 use json_diff::diff::{DiffSite, Side};
 use json_diff::json::{Document, Member, NodeId, NodeKind};
-use json_diff::kinds::{ChangeKind, Dialect, ValueType};
+use json_diff::kinds::{ChangeKind, Dialect};
 use json_diff::path_set::{ReachedStep, has_member};
-use json_diff::pulumi_value::{self, Opened, Scalar};
+use json_diff::pulumi_value::{self, Scalar};
 use std::rc::Rc;
 
 #[derive(Clone, Copy)]
@@ -37,6 +39,7 @@ pub struct MemberCosts<'a> {
     /// changed even if the other side has it at its default.
     has_opaque: bool,
     dialect: Dialect,
+    role: OldRole,
 }
 
 impl MemberCosts<'_> {
@@ -60,8 +63,8 @@ impl MemberCosts<'_> {
         let has_opaque = kind == ChangeKind::Update
             && sides.clone().any(|(document, node)| pulumi_value::has_opaque(document, node));
 
-        let costs =
-            MemberCosts { rules: differences.rules(), is_counted, kind, has_opaque, dialect: pair.dialect };
+        let (rules, role) = (differences.rules(), differences.old_role().for_members());
+        let costs = MemberCosts { rules, is_counted, kind, has_opaque, dialect: pair.dialect, role };
         let state = differences.rule_state(site.path);
         sides.fold(ChangeEffect::NONE, |effect, (document, node)| {
             effect.and(costs.inside(document, node, state))
@@ -113,7 +116,7 @@ impl MemberCosts<'_> {
         state: &RuleState,
         list: &RuleState,
     ) -> ChangeEffect {
-        if is_excused_member(&state.resolved, self.kind, document, node) {
+        if is_excused_member(&state.resolved, self.role, self.kind, document, node) {
             return ChangeEffect::NONE;
         }
         self.inside(document, node, state).and(self.own_cost(document, node, state, list))
@@ -128,7 +131,7 @@ impl MemberCosts<'_> {
         let key = document.str(key);
         let state = self.rules.below(block, &ReachedStep::Key(&key));
         if !state.leads_on()
-            || is_excused_member(&state.resolved, self.kind, document, value)
+            || is_excused_member(&state.resolved, self.role, self.kind, document, value)
             || self.is_absent(document, &key, value, &state)
         {
             return ChangeEffect::NONE;
@@ -151,7 +154,7 @@ impl MemberCosts<'_> {
             self.dialect == Dialect::Pulumi && (document.kind(value) == NodeKind::Null || is_record(key));
         let is_absent = match self.kind {
             ChangeKind::Add => is_dropped,
-            ChangeKind::Delete => is_dropped || is_ignored_key(&state.resolved, key),
+            ChangeKind::Delete => is_dropped || is_ignored_key(&state.resolved, self.role, key),
             _ => false,
         };
         is_absent || (!self.has_opaque && equals_missing(state.resolved.equalities(), document, value))
@@ -181,7 +184,7 @@ impl MemberCosts<'_> {
 
     /// Whether a member forces replacement under its own cost.
     fn replaces(self, cost: Cost, terms: &[Term], document: &Document, node: NodeId) -> bool {
-        if !matches!(cost, Cost::IncreaseOnly | Cost::DecreaseOnly) {
+        if !cost.has_direction() {
             return cost == Cost::Immutable;
         }
 
@@ -194,21 +197,6 @@ impl MemberCosts<'_> {
             _ => true,
         }
     }
-}
-
-/// A value without its secret marker, and whether it had one. `None` if it is unknown or masked.
-fn unwrapped(document: &Rc<Document>, node: NodeId) -> Option<(Rc<Document>, NodeId, bool)> {
-    let is_masked_or_unknown =
-        matches!(pulumi_value::type_of(document, node), ValueType::Secret | ValueType::Unknown);
-    if !is_masked_or_unknown && !pulumi_value::is_special(document, node) {
-        return Some((Rc::clone(document), node, false));
-    }
-
-    let (document, node) = match pulumi_value::open(document, node)? {
-        Opened::Here(inner) => (Rc::clone(document), inner),
-        Opened::Text(inner) => (Rc::new(inner), NodeId::ROOT),
-    };
-    (!pulumi_value::is_unknown(&document, node)).then_some((document, node, true))
 }
 
 /// The list or object in a string, if the keywords parse it.

@@ -5,6 +5,7 @@ mod effect;
 mod members;
 mod normalized_cost;
 mod sites;
+mod unique;
 
 pub use change_effect::ChangeEffect;
 pub(crate) use effect::sorted_names;

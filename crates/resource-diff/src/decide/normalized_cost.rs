@@ -1,6 +1,6 @@
 //! Judges what a cost depends on after normalizing: the direction of a change, and whether a value is set.
 
-use crate::normalize::{self, Magnitude, NormalPair, NormalValue};
+use crate::normalize::{self, Magnitude, NormalValue};
 use crate::rules::{Cost, EqualityWord, Term, has_equality};
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::pulumi_value::{self, Scalar};
@@ -58,12 +58,6 @@ fn content_equals_missing(terms: &[Term], document: &Document, node: NodeId) -> 
     }
 
     let Some(scalar) = Scalar::at(document, node) else { return false };
-    match normalize::apply(terms, NormalValue::Missing, NormalValue::Scalar(scalar)) {
-        Ok(NormalPair::Same) => true,
-        Ok(NormalPair::Values(NormalValue::Scalar(default), NormalValue::Scalar(value))) => default == value,
-        Ok(NormalPair::Values(NormalValue::Container(default, a), NormalValue::Container(value, b))) => {
-            normalize::one_layout(&default, a) == normalize::one_layout(&value, b)
-        }
-        _ => false,
-    }
+    normalize::apply(terms, NormalValue::Missing, NormalValue::Scalar(scalar))
+        .is_ok_and(|pair| pair.is_one_value())
 }

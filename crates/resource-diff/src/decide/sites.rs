@@ -2,10 +2,11 @@
 
 use super::change_effect::ChangeEffect;
 use super::effect::{OutcomeBuilder, SiteContext, SiteDecision, sorted_names};
+use super::unique::sets_unique_value;
 use crate::compare::{Difference, Differences};
 use crate::kinds::{Action, Classification, OldIs};
 use crate::rules::{Flag, Word};
-use json_diff::diff::{DiffSite, DocumentRefs};
+use json_diff::diff::{DiffSite, DocumentRefs, PairId};
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::Path;
 use json_diff::path_set::ReachedStep;
@@ -18,7 +19,7 @@ pub struct DecidedSites {
     pub differences: Differences,
     /// One for each difference; none for a resource that is created or deleted as a whole.
     pub decisions: Vec<SiteDecision>,
-    old_is: OldIs,
+    pub(crate) old_is: OldIs,
     /// Without it, every masked value may have changed.
     may_have_changed: Option<MayHaveChanged>,
 }
@@ -48,10 +49,20 @@ impl DecidedSites {
         classifications
     }
 
-    /// Whether a `unique` value forces replacement, among the properties that are counted.
-    pub fn replaces_unique(&self, is_counted: &dyn Fn(&str) -> bool) -> bool {
-        self.contexts(SiteDecision::forces_replace)
-            .any(|(_, context)| context.resolved().has_flag(Flag::Unique) && is_counted(&context.property()))
+    /// Whether a replacement deletes the old resource first. Only the properties that are counted force one.
+    pub fn deletes_first(&self, is_counted: &dyn Fn(&str) -> bool) -> bool {
+        let forces_deletion = |part: &SiteContext| {
+            let has_flag = |flag| part.resolved().has_flag(flag);
+            (has_flag(Flag::Unique) || has_flag(Flag::DeleteFirst)) && part.effect().most == Action::Replace
+        };
+        let forcing = self.contexts(SiteDecision::forces_replace).map(|(_, context)| context);
+        let mut forcing = forcing.filter(|context| is_counted(&context.property())).peekable();
+        if forcing.peek().is_none() {
+            return false;
+        }
+
+        forcing.any(|context| context.has_part(&forces_deletion))
+            || sets_unique_value(self.differences.rules(), &self.differences.pairs.pair(PairId::MAIN).new)
     }
 
     fn is_unchanged(&self, masked: &SiteContext) -> bool {
@@ -88,28 +99,17 @@ impl DecidedSites {
 
     /// Decides each difference, in these documents or in a nested value.
     pub fn decide_sites(&self, differences: &Differences) -> Vec<SiteDecision> {
-        let decision = |Difference { site, classification, replaced_by }: &Difference| {
-            let context = self.context_in(differences, *site);
-            let classification = match context.classify(*classification) {
+        let decision = |difference: &Difference| {
+            let context = self.context_in(differences, difference.site);
+            let classification = match context.classify(difference.classification) {
                 Classification::Masked if self.is_unchanged(&context) => Classification::Unchanged,
                 classification => classification,
             };
-            let effect = match replaced_by {
-                _ if !classification.has_effect() => ChangeEffect::NONE,
-                None => context.effect(),
-                Some(range) => self.exchange_effect(differences, &differences.exchanged[range.clone()]),
-            };
+            let effect =
+                if classification.has_effect() { context.effect_as(difference) } else { ChangeEffect::NONE };
             SiteDecision { classification, effect, is_consequence: false }
         };
         differences.all.iter().map(decision).collect()
-    }
-
-    /// The cost of exchanging one keyed list element for another: that of editing one into the other.
-    fn exchange_effect(&self, differences: &Differences, parts: &[Difference]) -> ChangeEffect {
-        let parts = parts.iter().filter(|part| part.classification.has_effect());
-        parts.fold(ChangeEffect::NONE, |effect, Difference { site, classification, .. }| {
-            effect.and(self.context_in(differences, *site).effect_of(*classification))
-        })
     }
 
     pub fn context(&self, site: DiffSite) -> SiteContext<'_> {

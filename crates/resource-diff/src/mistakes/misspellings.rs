@@ -3,14 +3,13 @@
 use super::candidates::CandidateRules;
 use super::spelling_index::{SpellingIndex, are_similar};
 use crate::decide::{DecidedSites, SiteContext, SiteDecision};
-use crate::normalize::is_empty;
 use crate::rules::{Rule, Rules};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, NodeId};
 use json_diff::kinds::ValueType;
 use json_diff::path::{Path, Step, unquoted_steps};
-use json_diff::pulumi_value::{is_unknown, opened, type_of};
-use std::collections::BTreeMap;
+use json_diff::pulumi_value::type_of;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// Returns what a rule's pattern should be to match a path, if it has one kind of mistake in the step at a
@@ -23,31 +22,22 @@ pub struct Misspelling<'r> {
     pub meant: Path,
 }
 
-/// For each path, whether one of its values is known and not empty.
-type PathsInChange = BTreeMap<Path, bool>;
-
-/// Keeps the rules that can force replacement.
-pub fn forcing_rules(rules: &[Rc<Rule>]) -> Vec<Rc<Rule>> {
-    rules.iter().filter(|rule| rule.words.iter().any(|term| term.word.can_replace())).cloned().collect()
-}
-
-/// Warns of each `unused` rule that would force replacement if its path were spelled correctly. One that
+/// Warns of each of the `suspects` that would force replacement if its path were spelled correctly. One that
 /// `may_match_elsewhere` has no typo.
 pub fn misspelled_costs(
     sites: &DecidedSites,
     is_searched: fn(SiteDecision) -> bool,
     index: &SpellingIndex,
-    unused: &[Rc<Rule>],
+    suspects: &[Rc<Rule>],
     may_match_elsewhere: &dyn Fn(&Rule) -> bool,
 ) -> Vec<Problem> {
-    let forcing = forcing_rules(unused);
     let correct = |rule: &Rule, path: &Path, depth: usize| {
         if may_match_elsewhere(rule) {
             return None;
         }
-        without_typo(&rule.pattern, path, depth).or_else(|| with_elements(&rule.pattern.0, path, depth))
+        without_typo(&rule.pattern, path, depth)
     };
-    let found = misspelled_rules(sites, is_searched, index, &forcing, &correct);
+    let found = misspelled_rules(sites, is_searched, index, suspects, &correct);
     found.iter().map(cost_warning).collect()
 }
 
@@ -75,7 +65,6 @@ pub fn misspelled_rules<'r>(
             for &position in positions {
                 if let Some(rule) = suspects[position]
                     && let Some(meant) = correct(rule, path, depth)
-                    && !is_for_absent_elements(&rule.pattern, &meant, path, &paths)
                     && !names_cost(sites.differences.rules(), path, depth)
                 {
                     suspects[position] = None;
@@ -86,7 +75,7 @@ pub fn misspelled_rules<'r>(
 
         // Look for missing quotes in a path before its parents. A rule is reported only once, and the
         // longer path may show more keys that need quotes.
-        for path in paths.keys().rev() {
+        for path in paths.iter().rev() {
             // A key without its quotes takes at least two steps of a pattern.
             for (depth, step) in path.0.iter().enumerate().take(longest.saturating_sub(1)) {
                 for part in parts_of(step) {
@@ -97,20 +86,13 @@ pub fn misspelled_rules<'r>(
                 }
             }
         }
-        for path in paths.keys() {
+        for path in &paths {
             for (depth, step) in path.0.iter().enumerate() {
                 check(path, depth, candidates.at(depth, step), correct_spelling);
             }
         }
     }
     found
-}
-
-/// Whether a correction drops the final `[*]` of a pattern, although `path` may be a list without known
-/// elements. A correct `zones[*]` also matches nothing while that list is empty, null or unknown.
-fn is_for_absent_elements(pattern: &Path, meant: &Path, path: &Path, paths: &PathsInChange) -> bool {
-    let drops_wildcard = pattern.0.last() == Some(&Step::AnyElement) && meant.0.last() != pattern.0.last();
-    drops_wildcard && meant.0.len() == path.0.len() && !paths[path]
 }
 
 /// Whether the cost rule of a path names its key at `depth`. That key is then a property of its own, however
@@ -128,9 +110,9 @@ fn cost_warning(Misspelling { rule, meant }: &Misspelling) -> Problem {
 }
 
 /// The path of a difference, and those inside its values: a block that is added or removed is one difference.
-fn changed_paths(context: &SiteContext, max_depth: usize) -> PathsInChange {
+fn changed_paths(context: &SiteContext, max_depth: usize) -> BTreeSet<Path> {
     let own = context.path();
-    let mut paths = PathsInChange::new();
+    let mut paths = BTreeSet::new();
     for (document, node) in [(context.documents.old, context.old), (context.documents.new, context.new)] {
         if let Some(node) = node {
             add_paths(document, node, own.clone(), max_depth, &mut paths);
@@ -140,13 +122,11 @@ fn changed_paths(context: &SiteContext, max_depth: usize) -> PathsInChange {
 }
 
 /// Adds the path of a value, and those inside it. All elements of a list get the index 0.
-fn add_paths(document: &Document, node: NodeId, path: Path, max_depth: usize, paths: &mut PathsInChange) {
+fn add_paths(document: &Document, node: NodeId, path: Path, max_depth: usize, paths: &mut BTreeSet<Path>) {
     if path.0.len() < max_depth {
         add_inner_paths(document, node, &path, max_depth, paths);
     }
-
-    let is_filled = |document: &Document, node| !is_empty(document, node) && !is_unknown(document, node);
-    *paths.entry(path).or_default() |= opened(document, node, is_filled) == Some(true);
+    paths.insert(path);
 }
 
 fn add_inner_paths(
@@ -154,7 +134,7 @@ fn add_inner_paths(
     node: NodeId,
     path: &Path,
     max_depth: usize,
-    paths: &mut PathsInChange,
+    paths: &mut BTreeSet<Path>,
 ) {
     let mut add = |step: Step, value: NodeId| {
         add_paths(document, value, Path([&path.0[..], &[step]].concat()), max_depth, paths);
@@ -179,22 +159,6 @@ pub fn without_typo(pattern: &Path, path: &Path, depth: usize) -> Option<Path> {
     let mut meant = pattern.clone();
     meant.0[depth] = path.0[depth].clone();
     Some(meant)
-}
-
-/// The pattern that would match `path`, if `pattern` ends with the key at `depth`, and has a wrong `[*]`.
-pub fn with_elements(pattern: &[Step], path: &Path, depth: usize) -> Option<Path> {
-    let meant = path.0[..=depth].iter().map(without_index);
-    let is_key = |step: &&Step| **step != Step::AnyElement;
-    let has_same_keys = meant.clone().filter(is_key).eq(pattern.iter().filter(is_key));
-    if !has_same_keys || meant.clone().eq(pattern) {
-        return None;
-    }
-
-    Some(Path(meant.cloned().collect()))
-}
-
-fn without_index(step: &Step) -> &Step {
-    if Step::AnyElement.covers(step) { &Step::AnyElement } else { step }
 }
 
 /// The steps that a key would be read as without its quotes, if they are several.

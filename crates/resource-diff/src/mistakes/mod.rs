@@ -2,9 +2,11 @@
 //! documents.
 
 mod candidates;
+mod dead_rules;
 mod forcing_paths;
 mod list_keys;
 mod misspellings;
+mod orders;
 mod path_repairs;
 mod references;
 mod repair;
@@ -13,7 +15,7 @@ mod spelling_index;
 mod usage;
 
 pub(crate) use forcing_paths::forcing_paths;
-pub(crate) use misspellings::misspelled_costs;
+pub(crate) use orders::ambiguous_order;
 pub(crate) use references::missing_reference_key;
 pub(crate) use repair::{Repair, repaired};
 pub(crate) use spelling_index::SpellingIndex;
@@ -32,9 +34,33 @@ pub fn rule_mistakes(
     unused: &[Rc<Rule>],
     may_match_elsewhere: &dyn Fn(&Rule) -> bool,
 ) -> Vec<Problem> {
-    let index = SpellingIndex::new(&misspellings::forcing_rules(unused));
-    let mut problems = misspelled_costs(sites, SiteDecision::has_effect, &index, unused, may_match_elsewhere);
+    let suspects: Vec<Rc<Rule>> = unused.iter().filter(|rule| rule.is_forcing()).cloned().collect();
+    let index = SpellingIndex::new(&suspects);
+
+    let mut problems = missed_costs(sites, SiteDecision::has_effect, &index, suspects, may_match_elsewhere);
     problems.extend(references::missing_reference_keys(&sites.differences));
+    problems.extend(ambiguous_order(sites));
+    problems
+}
+
+/// Warns of each of the `suspects`, which are unused forcing rules, that misses a searched difference by a typo
+/// or by its shape. `index` must have those rules.
+pub(crate) fn missed_costs(
+    sites: &DecidedSites,
+    is_searched: fn(SiteDecision) -> bool,
+    index: &SpellingIndex,
+    mut suspects: Vec<Rc<Rule>>,
+    may_match_elsewhere: &dyn Fn(&Rule) -> bool,
+) -> Vec<Problem> {
+    if suspects.is_empty() {
+        return Vec::new();
+    }
+
+    let mut problems =
+        misspellings::misspelled_costs(sites, is_searched, index, &suspects, may_match_elsewhere);
+    let is_reported = |rule: &Rule| problems.iter().any(|problem| problem.span == Some(rule.span));
+    suspects.retain(|rule| !may_match_elsewhere(rule) && !is_reported(rule));
+    problems.extend(dead_rules::dead_rules(sites, is_searched, suspects));
     problems
 }
 

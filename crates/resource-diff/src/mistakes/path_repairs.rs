@@ -2,7 +2,7 @@
 //!
 //! A wrong guess blocks a real edit, so only the clearest slips count.
 
-use super::misspellings::{Misspelling, misspelled_rules, with_elements, without_typo};
+use super::misspellings::{Misspelling, misspelled_rules, without_typo};
 use super::repair::Repair;
 use super::spelling_index::{SpellingIndex, folded};
 use super::usage::unused_rules;
@@ -43,6 +43,22 @@ fn correct_clear_slip(Rule { pattern, .. }: &Rule, path: &Path, depth: usize) ->
     let mut meant = with_elements(named, path, depth)?;
     meant.0.extend_from_slice(wildcards);
     Some(meant)
+}
+
+/// The pattern that would match `path`, if `pattern` ends with the key at `depth`, and has a wrong `[*]`.
+fn with_elements(pattern: &[Step], path: &Path, depth: usize) -> Option<Path> {
+    let meant = path.0[..=depth].iter().map(without_index);
+    let is_key = |step: &&Step| **step != Step::AnyElement;
+    let has_same_keys = meant.clone().filter(is_key).eq(pattern.iter().filter(is_key));
+    if !has_same_keys || meant.clone().eq(pattern) {
+        return None;
+    }
+
+    Some(Path(meant.cloned().collect()))
+}
+
+fn without_index(step: &Step) -> &Step {
+    if Step::AnyElement.covers(step) { &Step::AnyElement } else { step }
 }
 
 /// Whether two keys differ only in case and separators, and perhaps by one swap or one inner letter. So

@@ -28,7 +28,7 @@ impl RuleUsage {
         let mut is_used = vec![false; rules.rules().len()];
         let mut is_set = is_used.clone();
         let patterns = rules.patterns();
-        let mut visit = |document: &Document, node, level: &[u32]| {
+        let mut visit = |document: &Rc<Document>, node, level: &[u32]| {
             let mut has_scope = false;
             for index in rules.used_at(level) {
                 is_used[index] = true;

@@ -29,7 +29,7 @@ pub use folding::{are_one_folded, folded_key};
 pub use hashed::{hash_form, is_any_hash_of, is_same_hash};
 pub use identity::reference_id;
 pub use normal_value::{NormalPair, NormalValue};
-pub(crate) use order::Magnitude;
+pub(crate) use order::{Magnitude, is_order_ambiguous};
 pub use quantities::quantity as quantity_in_base_units;
 
 use crate::rules::{EqualityWord, Term, Word};
@@ -64,6 +64,20 @@ pub fn apply<'d>(
         }
     }
     Ok(NormalPair::Values(old, new))
+}
+
+impl NormalPair<'_> {
+    /// Whether the two values are equal without the rules for their members.
+    pub(crate) fn is_one_value(&self) -> bool {
+        match self {
+            NormalPair::Same => true,
+            NormalPair::Values(NormalValue::Scalar(old), NormalValue::Scalar(new)) => old == new,
+            NormalPair::Values(NormalValue::Container(old, a), NormalValue::Container(new, b)) => {
+                one_layout(old, *a) == one_layout(new, *b)
+            }
+            NormalPair::Values(..) => false,
+        }
+    }
 }
 
 /// Returns a value's canonical form, skipping normalizers that do not apply.

@@ -5,6 +5,7 @@ use super::{NormalValue, canonical, identity, quantity};
 use crate::rules::{EqualityWord, Term, Word, has_equality};
 use json_diff::json::Decimal;
 use json_diff::pulumi_value::Scalar;
+use std::mem;
 
 const SECONDS_PER_DAY: u32 = 86_400;
 
@@ -55,6 +56,12 @@ impl Magnitude {
         matches!((self, other), (Self::Version(version), Self::Version(prefix)) if version.starts_with(prefix))
     }
 
+    /// Whether one keyword has read both. A version that `semver` rejects, such as `22.04`, is left as a number.
+    pub fn is_comparable(&self, other: &Magnitude, terms: &[Term]) -> bool {
+        let is_unread = matches!(self, Self::Number(_)) && has_equality(terms, EqualityWord::Semver);
+        mem::discriminant(self) == mem::discriminant(other) && !is_unread
+    }
+
     pub fn is_at_most(&self, other: &Magnitude) -> bool {
         match (self, other) {
             (Self::Number(low), Self::Number(high)) | (Self::Seconds(low), Self::Seconds(high)) => {
@@ -69,6 +76,33 @@ impl Magnitude {
             _ => false,
         }
     }
+}
+
+/// Whether two strings are in order as decimals but not as versions, or the reverse, and no keyword chooses.
+pub fn is_order_ambiguous(terms: &[Term], low: NormalValue, high: NormalValue) -> bool {
+    let [Some((low, low_version)), Some((high, high_version))] =
+        [low, high].map(|value| both_readings(terms, value))
+    else {
+        return false;
+    };
+    (low <= high) != low_version.is_at_most(&high_version)
+}
+
+fn both_readings(terms: &[Term], value: NormalValue) -> Option<(Decimal, DottedVersion)> {
+    if matches!(value, NormalValue::Scalar(Scalar::Number(_))) {
+        return None;
+    }
+
+    let NormalValue::Scalar(scalar) = canonical(terms, value).ok()? else { return None };
+    let text = scalar.as_text()?;
+    let chooses = |term: &Term| match term.word.equality() {
+        Some(EqualityWord::Semver | EqualityWord::VersionPrefix) => true,
+        word => word.is_some_and(|word| quantity(word, term, text).is_some()),
+    };
+    if terms.iter().any(chooses) {
+        return None;
+    }
+    Decimal::parse(text).zip(DottedVersion::parse(text, false))
 }
 
 /// Reads the canonical forms that are not plain numbers.

@@ -183,8 +183,8 @@ pub const CATALOGUE: &[CatalogueEntry] = &[
     cost(Cost::IncreaseOnly, "increase-only", Arguments::Nothing, [
         "An increase updates the resource in place. A decrease forces replacement. Setting the value counts as \
          an increase, and removing it forces replacement.",
-        "The value can grow but never shrink, such as a partition count or disk size. Strings of digits are \
-         read as decimals, so for a version, add `version-prefix` or `semver`.",
+        "The value can grow but never shrink, such as a partition count or disk size. For strings with a dot, \
+         add `number`, `version-prefix` or `semver`: 14.10 follows 14.9 only as a version.",
         "The value is neither a number nor normalized as a size, time or version. Any change then forces replacement and produces a diagnostic.",
     ]),
     cost(Cost::DecreaseOnly, "decrease-only", Arguments::Nothing, [
@@ -204,21 +204,20 @@ pub const CATALOGUE: &[CatalogueEntry] = &[
         "Omitting the property is meant to clear it. The removal would go unnoticed.",
     ]),
     scope(Scope::WriteOnly, "write-only", Arguments::Nothing, [
-        "Marks a property that the cloud API never returns. It is ignored when the old value is missing, so \
-         edits are missed unless the provider stores that input.",
-        "The value cannot be read back, such as a password, and the provider stores the input in its outputs.",
-        "The provider does not store the input, or you are setting it for the first time on an existing \
-         resource. The edit would go unnoticed.",
+        "Marks a property that the cloud API never returns. It is ignored if a state lacks it. If the old \
+         inputs lack it, adding it is an update.",
+        "The value cannot be read back, such as a password.",
+        "You compare with a state that does not store the input. An edit would go unnoticed.",
     ]),
     scope(Scope::BackendDefault, "backend-default", Arguments::AnyValues, [
         "Ignores a server-side default when the configuration omits the property. Arguments restrict this to \
-         specific values.",
+         specific values, and pass through the normalizers before it.",
         "The cloud API fills in a default that is always acceptable.",
         "The value was set manually and should be reverted.",
     ]),
     scope(Scope::Optional, "optional", Arguments::UnsetValues, [
         "Ignores a property that is omitted or null if its old value was unset too: null, an empty list, or one \
-         of the arguments. `{}` stands for an object whose members are all unset under their own rules. With \
+         of the arguments, after the normalizers before it. `{}` stands for an object whose members are all unset under their own rules. With \
          `computed`, any old value counts. Omitting any other value is a change, even if the old document is state. Nested paths do not inherit the rule's scope.",
         "The state records a default or a zero value for a property that was never configured.",
         "The listed value differs from what the provider uses when the property is omitted.",
@@ -245,8 +244,7 @@ pub const CATALOGUE: &[CatalogueEntry] = &[
         "You remove a key from the configuration. The removal would go unnoticed.",
     ]),
     scope(Scope::IgnoreKeys, "ignore-keys", Arguments::Texts, [
-        "Ignores matching keys that appear only in the old value. Like `allow-extra`, it needs the map on both \
-         sides.",
+        "Ignores matching keys that appear only in the old value, and an omitted map that holds no other keys.",
         "Only the cloud API writes these keys, such as system tags.",
         "The configuration also sets matching keys. Removing one would go unnoticed.",
     ]),
@@ -266,9 +264,16 @@ pub const CATALOGUE: &[CatalogueEntry] = &[
         "The object's path or name also matters.",
     ]),
     flag(Flag::Unique, "unique", [
-        "Deletes the old resource before creating the new one when this property forces replacement.",
-        "The old and the new resource cannot coexist after this property changes. If an unchanged name collides, use the `deleteBeforeReplace` option.",
-        "Both resources could coexist, so deleting first would cause needless downtime.",
+        "Marks a value that two resources cannot share. A replacement deletes the old resource first if the new \
+         inputs set this value, or if it forces the replacement. The property may be mutable.",
+        "Creating a second resource with this value fails, or overwrites the first.",
+        "The value is unique only within a parent whose change forces the replacement, such as a name within a \
+         zone. That needs no flag, and deleting first would cause needless downtime.",
+    ]),
+    flag(Flag::DeleteFirst, "delete-first", [
+        "Deletes the old resource before creating the new one if this property forces the replacement.",
+        "The old and the new resource cannot coexist after this property changes.",
+        "They also collide if another property forces the replacement: use `unique`.",
     ]),
     flag(Flag::Stable, "stable", [
         "Keeps the value known during preview, even when an update is pending.",
@@ -667,7 +672,7 @@ pub const CATALOGUE: &[CatalogueEntry] = &[
         ("\"projects/p/global/networks/n\"", "\"projects/q/global/networks/n\"")]),
     equality(EqualityWord::VersionPrefix, Cause::Identity, plain("version-prefix"), [
         "Treats the versions as equal if the new one matches the leading components of the old one. Beside \
-         `semver`, write `version-prefix` first.",
+         `semver`, it must come first.",
         "The configuration sets a major or minor version, and the cloud API chooses the rest. If the service \
          upgrades by itself, configure only the prefix: under `increase-only`, an older full version is a \
          decrease, and forces replacement.",

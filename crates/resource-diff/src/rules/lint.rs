@@ -6,6 +6,7 @@ use super::resolve::Rules;
 use super::term::{Term, has_equality};
 use super::word::{Cost, EqualityWord, Flag, Scope, Word};
 use json_diff::diagnostic::{Code, Problem};
+use json_diff::kinds::Severity;
 use json_diff::path::Step;
 
 /// A single lint check.
@@ -16,10 +17,21 @@ const CHECKS: &[Check] = &[
     never_matches,
     conflicts_with_parent,
     is_stable_input,
-    is_unique_in_vain,
+    deletes_first_in_vain,
+    has_semver_before_prefix,
     is_hashed_and_compared,
     is_ignored_in_vain,
 ];
+
+/// The warnings that mean that a rule does not do what it says. Stored files with such rules still open, so
+/// they are not errors.
+pub const REFUSED_WARNINGS: [Code; 4] =
+    [Code::IgnoredCost, Code::WordForElements, Code::PathNotation, Code::WordOrder];
+
+/// Whether nothing may act on a rule set with this problem: no tool, no generator and no gate.
+pub fn is_refused(code: Code) -> bool {
+    code.severity() == Severity::Error || REFUSED_WARNINGS.contains(&code)
+}
 
 /// Lints the rules of one type.
 pub fn check(rules: &Rules) -> Vec<Problem> {
@@ -142,18 +154,27 @@ fn is_ignored_in_vain(rules: &Rules, rule: &Rule) -> Option<(Code, String)> {
     is_ignored().then(|| (Code::IgnoredCost, message()))
 }
 
-fn is_unique_in_vain(rules: &Rules, rule: &Rule) -> Option<(Code, String)> {
+fn deletes_first_in_vain(rules: &Rules, rule: &Rule) -> Option<(Code, String)> {
     let may_replace = || {
         let state = rules.at(&rule.pattern);
         Word::Cost(state.resolved.cost()).can_replace() || rules.have_below(state.level(), Word::can_replace)
     };
     let message = || {
         format!(
-            "`{}` is `unique` but never forces replacement; add a keyword such as `immutable`",
+            "`{}` is `delete-first` but never forces replacement; add a keyword such as `immutable`",
             rule.pattern
         )
     };
-    (rule.has(Word::Flag(Flag::Unique)) && !may_replace()).then(|| (Code::UniqueInVain, message()))
+    (rule.has(Word::Flag(Flag::DeleteFirst)) && !may_replace()).then(|| (Code::UniqueInVain, message()))
+}
+
+/// `semver` fills `8.0` up to `8.0.0`, which is no longer a prefix of `8.0.35`.
+fn has_semver_before_prefix(_: &Rules, rule: &Rule) -> Option<(Code, String)> {
+    let semver = rule.equalities.iter().position(|term| term.word == Word::Equality(EqualityWord::Semver))?;
+    let message =
+        || format!("`version-prefix` has no effect after `semver`; write it first for `{}`", rule.pattern);
+    has_equality(&rule.equalities[semver..], EqualityWord::VersionPrefix)
+        .then(|| (Code::WordOrder, message()))
 }
 
 fn is_hashed_and_compared(rules: &Rules, rule: &Rule) -> Option<(Code, String)> {

@@ -58,6 +58,11 @@ impl Rule {
         self.source.is_none() && self.words.iter().any(|term| term.word.cost() >= Some(lowest))
     }
 
+    /// Whether the user wrote it, and it can force replacement.
+    pub(crate) fn is_forcing(&self) -> bool {
+        self.is_users_cost_from(Cost::LOWEST_FORCING)
+    }
+
     /// Whether it has `word`.
     pub fn has(&self, word: Word) -> bool {
         self.words.iter().any(|term| term.word == word)
@@ -117,6 +122,20 @@ fn has_name_pattern(pattern: &Path) -> bool {
     pattern.0.iter().any(|step| matches!(step, Step::KeyLike(_)))
 }
 
+/// Recognizes the notations of `JSONPath`, JSON Pointer and recursive globs, which parse as ordinary keys.
+/// Returns what to write instead.
+fn foreign_notation(written: &str, pattern: &Path) -> Option<&'static str> {
+    if written.starts_with('$') && pattern.name() == Some("$") {
+        return Some("omit the leading `$`");
+    }
+    if written.starts_with('/') {
+        return Some("separate keys with dots instead of `/`");
+    }
+
+    let is_recursive = written.contains("**") && pattern.keys().any(|key| key == "**");
+    is_recursive.then_some("there is no recursive wildcard, so write one `*` for each level")
+}
+
 struct RuleSetReader<'d> {
     document: &'d Document,
     problems: Vec<Problem>,
@@ -152,7 +171,8 @@ impl RuleSetReader<'_> {
         let mut name_patterns = 0;
 
         for Member { key, value } in self.document.members(map) {
-            match Path::parse(&self.document.text(key), PathSyntax::Own) {
+            let written = self.document.text(key);
+            match Path::parse(&written, PathSyntax::Own) {
                 Ok(pattern) if pattern.0.len() > STEPS => {
                     let message =
                         format!("this pattern has {} segments; the limit is {STEPS}", pattern.0.len());
@@ -168,7 +188,9 @@ impl RuleSetReader<'_> {
                     name_patterns += usize::from(has_name_pattern(&pattern));
                     let span =
                         Span { start: self.document.span(key).start, end: self.document.span(value).end };
-                    rules.push(Rc::new(Rule::new(pattern, self.words(value), span)));
+                    let rule = Rule::new(pattern, self.words(value), span);
+                    self.check_notation(&written, &rule);
+                    rules.push(Rc::new(rule));
                 }
                 Err(error) => {
                     let message = format!("invalid property path: {} at byte {}", error.message, error.at);
@@ -177,6 +199,16 @@ impl RuleSetReader<'_> {
             }
         }
         rules
+    }
+
+    fn check_notation(&mut self, written: &str, rule: &Rule) {
+        if rule.is_forcing()
+            && let Some(remedy) = foreign_notation(written, &rule.pattern)
+        {
+            let message = format!("`{written}` forces replacement but is not a property path; {remedy}");
+            let note = format!("If these are literal keys, write `{}`.", rule.pattern);
+            self.problems.push(Problem::new(Code::PathNotation, message, rule.span).with_note(note));
+        }
     }
 
     fn words(&mut self, value: NodeId) -> Vec<Term> {

@@ -33,6 +33,11 @@ pub enum Cost {
 impl Cost {
     /// This cost and the higher ones can force replacement.
     pub const LOWEST_FORCING: Cost = Cost::IncreaseOnly;
+
+    /// Whether it allows a change in only one direction.
+    pub(crate) fn has_direction(self) -> bool {
+        matches!(self, Cost::IncreaseOnly | Cost::DecreaseOnly)
+    }
 }
 
 /// Which values to compare.
@@ -67,8 +72,10 @@ pub enum Scope {
 /// A property flag.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Flag {
-    /// If it forces a replacement, the old resource is deleted first.
+    /// Two resources cannot share the value, so a replacement that sets it deletes the old resource first.
     Unique,
+    /// If it forces a replacement, the old resource is deleted first.
+    DeleteFirst,
     /// Known during preview despite a pending update.
     Stable,
 }

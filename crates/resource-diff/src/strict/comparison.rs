@@ -1,7 +1,7 @@
 //! Reads two documents, and decides the effect of each difference.
 
 use super::error::{DiffError, DiffInput};
-use crate::compare::Differences;
+use crate::compare::{Differences, OldRole, OptionPaths};
 use crate::decide::{ChangeEffect, DecidedSites};
 use crate::engine_keys::is_engine_key;
 use crate::kinds::{Classification, OldIs, SettledBy};
@@ -13,29 +13,39 @@ use json_diff::path::Step;
 use json_diff::pulumi_value;
 use std::rc::Rc;
 
-pub fn decide(texts: [Vec<u8>; 2], rules: Rc<Rules>, old_is: OldIs) -> Result<DecidedSites, DiffError> {
+pub fn decide(
+    texts: [Vec<u8>; 2],
+    rules: Rc<Rules>,
+    old_is: OldIs,
+    old_role: OldRole,
+) -> Result<DecidedSites, DiffError> {
     let [old, new] = pulumi_value::read_both_live(texts, Limits::default());
-    let old = properties(old, DiffInput::Old)?;
-    let new = properties(new, DiffInput::New)?;
-    Ok(decide_documents(old, new, rules, old_is))
+    let documents = [properties(old, DiffInput::Old)?, properties(new, DiffInput::New)?];
+    Ok(decide_documents(documents, rules, old_is, old_role))
 }
 
-/// Compares the same documents under other rules.
-pub fn decide_again(sites: &DecidedSites, rules: Rc<Rules>, old_is: OldIs) -> DecidedSites {
+/// Compares the same documents under other rules, or with another role for the old one.
+pub fn decide_again(sites: &DecidedSites, rules: Rc<Rules>, old_role: OldRole) -> DecidedSites {
     let pair = sites.differences.pairs.pair(PairId::MAIN);
-    decide_documents(Rc::clone(&pair.old), Rc::clone(&pair.new), rules, old_is)
+    decide_documents([Rc::clone(&pair.old), Rc::clone(&pair.new)], rules, sites.old_is, old_role)
 }
 
-fn decide_documents(old: Rc<Document>, new: Rc<Document>, rules: Rc<Rules>, old_is: OldIs) -> DecidedSites {
+pub fn decide_documents(
+    [old, new]: [Rc<Document>; 2],
+    rules: Rc<Rules>,
+    old_is: OldIs,
+    old_role: OldRole,
+) -> DecidedSites {
     let (found, paths) = find(DocumentRefs { old: &old, new: &new }, Dialect::Json, ListMode::Positions);
     let pairs = DocumentPairs::new(old, new, Dialect::Json);
-    let mut sites = DecidedSites::new(Differences::new(pairs, paths, rules, Rc::default()), old_is, None);
+    let options = Rc::new(OptionPaths { old_role, ..OptionPaths::default() });
+    let mut sites = DecidedSites::new(Differences::new(pairs, paths, rules, options), old_is, None);
     sites.decide(&found.sites);
     ignore_engine_keys(&mut sites);
     sites
 }
 
-fn properties(read: Result<Document, ParseFailure>, input: DiffInput) -> Result<Rc<Document>, DiffError> {
+pub fn properties(read: Result<Document, ParseFailure>, input: DiffInput) -> Result<Rc<Document>, DiffError> {
     let document = read.map_err(|failure| DiffError::unreadable(&failure, input))?;
     if pulumi_value::type_of(&document, document.root()) == ValueType::Map {
         return Ok(Rc::new(document));

@@ -2,17 +2,19 @@
 
 use super::comparison::decide;
 use super::error::DiffError;
+use super::live::{Drift, LiveObject, Responses};
 use super::mistaken_rules::mistake_behind_replacement;
-use super::refusals::{check_drift, check_secrets, rule_mistake};
+use super::refusals::{check_guesses, rule_mistake};
 use super::result::{Diff, DiffAction};
 use super::rule_set::RuleSet;
 use super::type_mismatches::type_mismatches;
+use crate::compare::OldRole;
 use crate::decide::{DecidedSites, SiteDecision, sorted_names};
 use crate::kinds::{Action, OldIs, Outcome};
 use crate::rules::{Flag, Scope, Word};
 use json_diff::diff::PairId;
 use json_diff::json::Document;
-use json_diff::path::Step;
+use json_diff::path::{Path, Step};
 use std::rc::Rc;
 
 /// Describes the two documents.
@@ -31,38 +33,82 @@ pub struct DiffOptions<'a> {
 /// # Errors
 /// - A document is not a JSON object, or exceeds a limit.
 /// - The rules name types, but not this one.
-/// - A rule that forces replacement misses a changed key by a typo.
-/// - A replacement rests on a rule that is misspelled, does not fit its values, or must tell drift from an
-///   edit.
-/// - A secret object gives another action than its content would.
+/// - A rule that forces replacement misses a changed key by a typo, or does not fit its shape.
+/// - A replacement rests on a rule that is misspelled or does not fit its values.
+/// - A replacement rests on a guess: that a difference is an edit, how to order two strings, or how to pair
+///   the elements of a set.
 pub fn diff(
     old: impl Into<Vec<u8>>,
     new: impl Into<Vec<u8>>,
     rules: &RuleSet,
     options: DiffOptions,
 ) -> Result<Diff, DiffError> {
-    let compiled = rules.of_type(options.resource_type)?;
-    let sites = decide([old.into(), new.into()], Rc::clone(&compiled.rules), options.old_is)?;
-    if let Some(mistake) = rule_mistake(&sites, &compiled) {
+    decision([old.into(), new.into()], None, rules, options)
+}
+
+/// Decides from the last inputs, the new inputs and what the service returns. Only an edit replaces, and drift
+/// updates.
+///
+/// # Errors
+/// As [`diff`].
+pub fn diff_live(
+    old: impl Into<Vec<u8>>,
+    new: impl Into<Vec<u8>>,
+    responses: Responses,
+    rules: &RuleSet,
+    resource_type: Option<&str>,
+) -> Result<Diff, DiffError> {
+    let options = DiffOptions { resource_type, old_is: OldIs::Inputs };
+    decision([old.into(), new.into()], Some(&LiveObject::read(responses)?), rules, options)
+}
+
+fn decision(
+    texts: [Vec<u8>; 2],
+    live: Option<&LiveObject>,
+    rules: &RuleSet,
+    DiffOptions { resource_type, old_is }: DiffOptions,
+) -> Result<Diff, DiffError> {
+    let compiled = rules.of_type(resource_type)?;
+    let old_role = match old_is {
+        _ if live.is_some() => OldRole::LastInputs,
+        OldIs::Inputs => OldRole::Inputs,
+        OldIs::State => OldRole::Unstated,
+    };
+    let mut sites = decide(texts, Rc::clone(&compiled.rules), old_is, old_role)?;
+    let drift = live.map(|live| live.settle(&mut sites)).unwrap_or_default();
+
+    let mistake =
+        rule_mistake(&sites, &compiled).or_else(|| mistake_behind_replacement(&sites, &compiled, live));
+    if let Some(mistake) = mistake {
         return Err(rules.error(&mistake));
     }
-    check_drift(&sites)?;
-    check_secrets(&sites)?;
-    if let Some(mistake) = mistake_behind_replacement(&sites, &compiled, options.old_is) {
-        return Err(rules.error(&mistake));
+    check_guesses(&sites)?;
+    Ok(result(&sites, &drift))
+}
+
+fn result(sites: &DecidedSites, drift: &Drift) -> Diff {
+    let Outcome { action, at_least, replaces, .. } = sites.combined_outcome().outcome();
+    let repair = if drift.repaired.is_empty() { Action::NoOp } else { Action::Update };
+    let drifted_keys = sorted_names(drift.repaired.iter().map(Path::first_name).collect());
+
+    let mut stables = stables(sites);
+    stables.retain(|key| drifted_keys.binary_search(key).is_err());
+    let mut changed_keys = sites.properties(SiteDecision::has_effect);
+    if !drifted_keys.is_empty() {
+        changed_keys = sorted_names([changed_keys, drifted_keys].concat());
     }
 
-    let Outcome { action, at_least, replaces, .. } = sites.combined_outcome().outcome();
-    Ok(Diff {
-        action: diff_action(action),
-        at_least: diff_action(at_least),
-        changes: action != Action::NoOp,
-        changed_keys: sites.properties(SiteDecision::has_effect),
+    Diff {
+        action: diff_action(action.max(repair)),
+        at_least: diff_action(at_least.max(repair)),
+        changes: !changed_keys.is_empty(),
+        changed_keys,
         replaces,
-        delete_before_replace: sites.replaces_unique(&|_| true),
-        stables: stables(&sites),
-        type_mismatches: type_mismatches(&sites),
-    })
+        delete_before_replace: sites.deletes_first(&|_| true),
+        unrepaired: sorted_names(drift.unrepaired.iter().map(Path::to_string).collect()),
+        stables,
+        type_mismatches: type_mismatches(sites),
+    }
 }
 
 /// Includes the stable outputs that neither document has. A caller that compares inputs would otherwise treat

@@ -9,8 +9,8 @@ use std::fmt;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct DiffError {
-    /// A code from `docs/diagnostics.md`, such as `unknown-word`, or else `not-an-object`, `drift-or-edit`
-    /// or `rule-inside-secret`.
+    /// A code from `docs/diagnostics.md`, such as `unknown-word`, or else `not-an-object`, `drift-or-edit`,
+    /// `default-or-edit`, `write-only-added` or `pairing-ambiguous`.
     pub code: &'static str,
     /// The mistake and its remedy. It quotes no value from the documents.
     pub message: String,
@@ -27,6 +27,10 @@ pub enum DiffInput {
     Old,
     /// The new document.
     New,
+    /// The live object.
+    Live,
+    /// The response after the last successful creation or update.
+    LiveAfterApply,
     /// The rule set.
     Rules,
 }
@@ -36,6 +40,8 @@ impl DiffInput {
         match self {
             DiffInput::Old => "old",
             DiffInput::New => "new",
+            DiffInput::Live => "live",
+            DiffInput::LiveAfterApply => "liveAfterApply",
             DiffInput::Rules => "rules",
         }
     }

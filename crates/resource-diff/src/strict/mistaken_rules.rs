@@ -11,9 +11,9 @@
 //! A repair is a guess, so its decision is never returned. It only shows whether the mistake matters.
 
 use super::comparison::decide_again;
+use super::live::LiveObject;
 use super::rule_set::EntryRules;
 use crate::decide::{DecidedSites, SiteDecision};
-use crate::kinds::OldIs;
 use crate::mistakes::{Repair, repaired, repairs};
 use json_diff::diagnostic::Problem;
 use std::rc::Rc;
@@ -29,12 +29,16 @@ struct DecidedReplacement {
 pub fn mistake_behind_replacement(
     sites: &DecidedSites,
     rules: &EntryRules,
-    old_is: OldIs,
+    responses: Option<&LiveObject>,
 ) -> Option<Problem> {
     let as_written = replacement(sites)?;
     let repairs = repairs(sites, rules.spelling_index());
     let matters = |repairs: &[Repair]| {
-        let decided = decide_again(sites, Rc::new(repaired(&rules.rules, repairs)), old_is);
+        let repaired = Rc::new(repaired(&rules.rules, repairs));
+        let mut decided = decide_again(sites, repaired, sites.differences.old_role());
+        if let Some(responses) = responses {
+            responses.cancel_replacements(&mut decided);
+        }
         !replacement(&decided).is_some_and(|other| confirms(other, as_written))
     };
     if repairs.is_empty() || !matters(&repairs) {
@@ -55,7 +59,7 @@ fn replacement(sites: &DecidedSites) -> Option<DecidedReplacement> {
 
     Some(DecidedReplacement {
         is_certain: has(SiteDecision::definitely_forces_replace),
-        deletes_first: sites.replaces_unique(&|_| true),
+        deletes_first: sites.deletes_first(&|_| true),
     })
 }
 

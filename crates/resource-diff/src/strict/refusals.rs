@@ -1,55 +1,105 @@
-//! Refuses a decision that probably rests on a mistake in valid rules.
+//! Refuses a decision that rests on a guess, or probably on a mistake in valid rules.
 
+use super::comparison::decide_again;
 use super::error::{DiffError, DiffInput};
+use super::pairings::guessed_pairing;
 use super::rule_set::EntryRules;
+use crate::compare::OldRole;
 use crate::decide::{DecidedSites, SiteContext, SiteDecision};
-use crate::kinds::{Action, Classification, OldIs, SettledBy};
-use crate::mistakes::{forcing_paths, missing_reference_key, misspelled_costs, unused_rules};
-use crate::rules::{ResolvedRules, Scope, Term};
+use crate::kinds::{Action, OldIs};
+use crate::mistakes::{ambiguous_order, forcing_paths, missed_costs, missing_reference_key, unused_rules};
+use crate::rules::{ResolvedRules, Scope, Term, Word};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::diff::{PairId, Side};
+use json_diff::kinds::ChangeKind;
+use std::rc::Rc;
 
 /// Finds a rule that hides a replacement, or that forces one because it does not fit its values.
 pub fn rule_mistake(sites: &DecidedSites, rules: &EntryRules) -> Option<Problem> {
     hidden_replacement(sites, rules)
         .or_else(|| unreadable_reference(sites))
         .or_else(|| unordered_values(sites))
+        .or_else(|| ambiguous_order(sites))
+}
+
+/// Refuses a decision between an update and a replacement that the documents cannot support.
+pub fn check_guesses(sites: &DecidedSites) -> Result<(), DiffError> {
+    if !forces_replace(sites) {
+        return check_write_only(sites);
+    }
+    if sites.old_is == OldIs::State {
+        check_drift(sites)?;
+        check_nested_defaults(sites)?;
+    }
+
+    let Some(context) = guessed_pairing(sites) else { return Ok(()) };
+    let reason = "would force replacement only because the elements of its list are paired by position; use `keyed` \
+                  with keys that both sides spell alike";
+    Err(error_at(&context, "pairing-ambiguous", reason))
+}
+
+fn forces_replace(sites: &DecidedSites) -> bool {
+    sites.decisions.iter().any(|decision| decision.forces_replace())
+}
+
+fn decide_as(sites: &DecidedSites, role: OldRole) -> DecidedSites {
+    decide_again(sites, Rc::clone(sites.differences.rules()), role)
+}
+
+/// Refuses an update that would be a replacement if the old inputs were known to be complete.
+fn check_write_only(sites: &DecidedSites) -> Result<(), DiffError> {
+    let may_add_write_only = |context: &SiteContext| {
+        let (rules, state) = (context.differences.rules(), context.differences.rule_state(context.site.path));
+        context.differences.may_have_been_set(context.site)
+            || (rules.patterns().lead_inside(state.level())
+                && rules.have_below(state.level(), |word| word == Word::Scope(Scope::WriteOnly)))
+    };
+    if sites.differences.old_role() != OldRole::Inputs
+        || !sites.contexts(SiteDecision::has_effect).any(|(_, context)| may_add_write_only(&context))
+    {
+        return Ok(());
+    }
+
+    let complete = decide_as(sites, OldRole::CompleteInputs);
+    let Some((_, context)) = complete.contexts(SiteDecision::forces_replace).next() else { return Ok(()) };
+    let reason = "adds a `write-only` value that would force replacement, but the resource may have it already; if \
+                  old is a state, pass oldIs: \"state\", and otherwise pass `live` or remove `write-only`";
+    Err(error_at(&context, "write-only-added", reason))
 }
 
 /// Refuses a replacement that is right for an edit but wrong for drift, if it could be either.
-pub fn check_drift(sites: &DecidedSites) -> Result<(), DiffError> {
+fn check_drift(sites: &DecidedSites) -> Result<(), DiffError> {
     let mut forcing = sites.contexts(SiteDecision::forces_replace);
-    let Some((_, context)) = forcing.find(|(_, context)| may_be_drift(context)) else { return Ok(()) };
+    let is_forced_by_drift = |part: &SiteContext| may_be_drift(part) && part.effect().most == Action::Replace;
+    let Some((_, context)) = forcing.find(|(_, context)| context.has_part(&is_forced_by_drift)) else {
+        return Ok(());
+    };
 
     let reason = "would force replacement, but its rules ignore drift, and a state cannot tell drift from an \
-                  edit; pass the previous inputs, with oldIs: \"inputs\"";
+                  edit; pass the last inputs as old, and the state as `live`";
     Err(error_at(&context, "drift-or-edit", reason))
 }
 
-/// A secret object is one difference, with the strongest cost of anything in it. Refuses if its content would
-/// give another action, as when a password changes beside an unchanged, immutable user name.
-pub fn check_secrets(sites: &DecidedSites) -> Result<(), DiffError> {
-    let differences = &sites.differences;
-    for (decision, site) in sites.site_decisions().filter(|(_, site)| !differences.is_plain(*site)) {
-        let is_engine_key = decision.classification == Classification::Ignored(SettledBy::BuiltIn);
-        let has_rules_inside =
-            differences.rules().patterns().lead_inside(differences.rule_state(site.path).level());
-        if is_engine_key || !has_rules_inside {
-            continue;
-        }
-
-        let Some(inside) = differences.inside_secret(site) else { continue };
-        let by_content = sites.decide_sites(&inside).iter().map(|inner| inner.effect.most).max();
-        if by_content.unwrap_or(Action::NoOp) != decision.effect.most {
-            let reason = "is a secret, so the rules for its parts cannot apply one by one; pass it unwrapped, or \
-                          wrap only its strings";
-            return Err(error_at(&sites.context(site), "rule-inside-secret", reason));
-        }
+/// Refuses a replacement that rests only on nested keys that only the state has.
+fn check_nested_defaults(sites: &DecidedSites) -> Result<(), DiffError> {
+    let is_only_in_state = |context: &SiteContext| {
+        let is_removed_key = context.site.kind == ChangeKind::Delete
+            && context.differences.paths.ends_with_key(context.site.path);
+        is_removed_key || !context.differences.is_plain(context.site)
+    };
+    let mut forcing = sites.contexts(SiteDecision::forces_replace);
+    let Some((_, context)) = forcing.find(|(_, context)| is_only_in_state(context)) else { return Ok(()) };
+    if forces_replace(&decide_as(sites, OldRole::StateWithDefaults)) {
+        return Ok(());
     }
-    Ok(())
+
+    let reason = "would force replacement for a key that only the state has, which the service may have added; pass \
+                  the last inputs as old, and the state as `live`, or give the key `computed` or `allow-extra` if \
+                  the service sets it, or `optional` if omitting it is an edit";
+    Err(error_at(&context, "default-or-edit", reason))
 }
 
-/// Finds a misspelled rule for a key that is updated in place. A key that forces replacement anyway hides
+/// Finds a misspelled or dead rule for a key that is updated in place. A key that forces replacement anyway hides
 /// none.
 fn hidden_replacement(sites: &DecidedSites, rules: &EntryRules) -> Option<Problem> {
     let is_update = |decision: SiteDecision| decision.has_effect() && !decision.forces_replace();
@@ -57,11 +107,12 @@ fn hidden_replacement(sites: &DecidedSites, rules: &EntryRules) -> Option<Proble
         return None;
     }
 
-    let unused = unused_rules(&sites.differences);
-    if unused.is_empty() {
+    let mut suspects = unused_rules(&sites.differences);
+    suspects.retain(|rule| rule.is_forcing());
+    if suspects.is_empty() {
         return None;
     }
-    misspelled_costs(sites, is_update, rules.spelling_index(), &unused, &|_| false).into_iter().next()
+    missed_costs(sites, is_update, rules.spelling_index(), suspects, &|_| false).into_iter().next()
 }
 
 /// Finds a replacement that is forced in an object whose ID `ref` could not read.
@@ -71,25 +122,21 @@ fn unreadable_reference(sites: &DecidedSites) -> Option<Problem> {
 
 /// Finds a replacement that `increase-only` or `decrease-only` forces because it cannot order two values.
 fn unordered_values(sites: &DecidedSites) -> Option<Problem> {
+    let is_unordered = |part: &SiteContext| part.misses_a_number() && part.is_set_on_both_sides();
     let (_, context) = sites
         .contexts(SiteDecision::definitely_forces_replace)
-        .find(|(_, context)| context.misses_a_number() && context.is_set_on_both_sides())?;
-    let (_, rule) = context.resolved().cost.as_ref()?;
+        .find(|(_, context)| context.has_part(&is_unordered))?;
 
     let message = format!(
-        "a value of `{}` is not a number, so any change would force replacement; add a keyword that reads it, \
-         such as `quantity`, `duration` or `null-is-missing`",
+        "the values of `{}` cannot be ordered, so any change would force replacement; give it a keyword that reads \
+         both, such as `quantity`, `duration`, `version-prefix` or `null-is-missing`",
         context.path()
     );
-    Some(Problem::new(Code::NotANumber, message, rule.span))
+    Some(Problem::new(Code::NotANumber, message, context.resolved().cost.as_ref().map(|(_, rule)| rule.span)))
 }
 
 /// Whether the rules allow this replacement only for an edit, although a state may also differ by drift.
 fn may_be_drift(context: &SiteContext) -> bool {
-    if context.old_is != OldIs::State {
-        return false;
-    }
-
     // A block that is added or removed is one difference, so the rule can be on a value inside it.
     let inner_effect = context.effect_inside(&|member| {
         let has_own_scope = matches!(member.scope, Some((_, true)));

@@ -13,12 +13,14 @@ pub struct Diff {
     pub at_least: DiffAction,
     /// False if `action` is [`DiffAction::NoOp`].
     pub changes: bool,
-    /// The top-level keys that are added, edited or removed, sorted.
+    /// The top-level keys that are added, edited or removed, or whose drift updates, sorted.
     pub changed_keys: Vec<String>,
     /// Those of `changed_keys` that force the replacement.
     pub replaces: Vec<String>,
-    /// Whether a `unique` property forces the replacement.
+    /// Whether `unique` or `delete-first` requires deleting the old resource first.
     pub delete_before_replace: bool,
+    /// The paths of the drift that only a replacement could undo, or that the last apply left, sorted.
+    pub unrepaired: Vec<String>,
     /// The top-level `stable` keys, sorted.
     pub stables: Vec<String>,
     /// The changes in which only the type differs, in no particular order.

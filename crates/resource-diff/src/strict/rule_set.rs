@@ -3,11 +3,10 @@
 use super::error::{DiffError, DiffInput};
 use crate::mistakes::SpellingIndex;
 use crate::name_list::listed;
-use crate::rules::{ANY_TYPE, RuleTable, Rules, check_set, compile, names};
+use crate::rules::{ANY_TYPE, RuleTable, Rules, check_set, compile, is_refused, names};
 use indexmap::IndexMap;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, Limits, Member, NodeId, NodeKind};
-use json_diff::kinds::Severity;
 use json_diff::pulumi_value;
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
@@ -40,11 +39,16 @@ impl RuleSet {
     /// matches every resource.
     ///
     /// # Errors
-    /// The first syntax error or invalid rule, a cost that `ignore` cancels, or a keyword for scalars on a
-    /// list.
+    /// The first syntax error, invalid rule or rule without effect, such as a cost that `ignore` cancels.
     pub fn parse(json: impl Into<Vec<u8>>) -> Result<RuleSet, DiffError> {
         let document = pulumi_value::read(json.into(), Limits::default())
             .map_err(|failure| DiffError::unreadable(&failure, DiffInput::Rules))?;
+        RuleSet::of_document(document)
+    }
+
+    /// Like [`RuleSet::parse`], for a document that may have been converted from another syntax.
+    #[doc(hidden)]
+    pub fn of_document(document: Document) -> Result<RuleSet, DiffError> {
         let (table, mut problems) = RuleTable::read(&document);
         problems.extend(check_set(&table));
 
@@ -117,11 +121,6 @@ impl RuleSet {
         }
         location
     }
-}
-
-/// These two warnings mean that a keyword has no effect, so they count as errors.
-fn is_refused(code: Code) -> bool {
-    code.severity() == Severity::Error || matches!(code, Code::IgnoredCost | Code::WordForElements)
 }
 
 fn member_at(document: &Document, parent: NodeId, offset: u32) -> Option<Member> {

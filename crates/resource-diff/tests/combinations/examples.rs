@@ -24,7 +24,7 @@ const OTHER_EXAMPLES: &[(&[&str], &str, &str)] = &[
     (&["computed"], "7", ""),
     (&["computed"], "", "7"),
     (&["computed", "null-is-missing"], "7", "null"),
-    (&["write-only"], "", "7"),
+    (&["write-only", "mutable"], "", "7"),
     (&["write-only"], "7", "8"),
     (&["backend-default(7)"], "7", ""),
     (&["backend-default(7)"], "8", ""),
@@ -42,6 +42,7 @@ const OTHER_EXAMPLES: &[(&[&str], &str, &str)] = &[
     (&["asset"], r#"{"hash": "h", "path": "a"}"#, r#"{"hash": "h", "path": "b"}"#),
     (&["asset"], r#"{"hash": "h", "path": "a"}"#, r#"{"hash": "g", "path": "a"}"#),
     (&["unique"], "1", "2"),
+    (&["delete-first"], "1", "2"),
     (&["stable"], "1", "2"),
 ];
 

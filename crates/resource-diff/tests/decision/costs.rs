@@ -195,10 +195,6 @@ fn version_prefix_orders_versions_by_their_numbers() {
 
         rules {"a": ["version-prefix", "semver", "increase-only"]}
         {"a": "1.10.0-rc.1"}, {"a": "1.10.0"} => Update;
-
-        // Without a keyword for versions, these are decimals.
-        rules {"a": "increase-only"}
-        {"a": "14.9"}, {"a": "14.10"} => Replace;
     }
 }
 

@@ -45,7 +45,7 @@ fn paths_continue_into_a_parsed_string() {
 #[test]
 fn paths_do_not_continue_into_any_other_string() {
     table! {
-        rules {"p.zone": "immutable", "p.etag": "ignore"}
+        rules {"p": "mutable", "p.zone": "immutable", "p.etag": "ignore"}
         {"p": "{\"zone\":1}"}, {"p": "{\"zone\":2}"} => Update;
         {"p": "{\"etag\":1}"}, {"p": "{\"etag\":2}"} => Update;
     }

@@ -1,9 +1,9 @@
-//! The keywords `unique` and `stable`.
+//! The keywords `unique`, `delete-first` and `stable`.
 
 #[test]
-fn unique_deletes_first_only_if_that_property_forces_the_replacement() {
+fn delete_first_applies_only_if_that_property_forces_the_replacement() {
     table! {
-        rules {"name": ["immutable", "unique"], "zone": "immutable", "label": "unique"}
+        rules {"name": ["immutable", "delete-first"], "zone": "immutable", "label": "delete-first"}
         {"name": "a"},           {"name": "b"}           => Replace, {"deleteBeforeReplace": true};
         {"name": {"id": "a"}},   {"name": {"id": "b"}}   => Replace, {"deleteBeforeReplace": true};
         {"name": 1, "zone": 1},  {"name": 2, "zone": 2}  => Replace, {"deleteBeforeReplace": true};
@@ -11,6 +11,33 @@ fn unique_deletes_first_only_if_that_property_forces_the_replacement() {
         {"label": 1, "zone": 1}, {"label": 2, "zone": 2} => Replace, {"deleteBeforeReplace": false};
         {"label": 1},            {"label": 2}            => Update,  {"deleteBeforeReplace": false};
         {"name": "a"},           {"name": UNKNOWN}       => NoOpOrReplace, {"deleteBeforeReplace": true};
+
+        rules {"a.name": ["immutable", "delete-first"], "a.zone": "immutable"}
+        {"a": {SECRET: {"name": 1}}}, {"a": {SECRET: {"name": 2}}} => Replace, {"deleteBeforeReplace": true};
+        {"a": {SECRET: {"zone": 1}}}, {"a": {SECRET: {"zone": 2}}} => Replace, {"deleteBeforeReplace": false};
+    }
+}
+
+#[test]
+fn unique_deletes_first_if_the_new_inputs_set_it_or_it_forces_the_replacement() {
+    table! {
+        rules {"name": ["immutable", "unique"], "zone": "immutable", "label": "unique"}
+        {"name": 1, "zone": 1},  {"name": 1, "zone": 2}        => Replace, {"deleteBeforeReplace": true};
+        {"name": 1},             {}                            => Replace, {"deleteBeforeReplace": true};
+        {"label": 1, "zone": 1}, {"label": 2, "zone": 2}       => Replace, {"deleteBeforeReplace": true};
+        {"zone": 1},             {"label": UNKNOWN, "zone": 2} => Replace, {"deleteBeforeReplace": true};
+        {"label": 1},            {"label": 2}                  => Update,  {"deleteBeforeReplace": false};
+        {"zone": 1},             {"zone": 2}                   => Replace, {"deleteBeforeReplace": false};
+        {"label": 1, "zone": 1}, {"zone": 2}                   => Replace, {"deleteBeforeReplace": false};
+        {"zone": 1},             {"label": null, "zone": 2}    => Replace, {"deleteBeforeReplace": false};
+        {"zone": 1},             {"label": [], "zone": 2}      => Replace, {"deleteBeforeReplace": false};
+
+        rules {"zone": "immutable", "a": "json", "a.ips[*]": "unique", "b": "one-or-many", "b[*].id": "unique"}
+        {"zone": 1}, {"zone": 2, "a": {"ips": [1]}}           => Replace, {"deleteBeforeReplace": true};
+        {"zone": 1}, {"zone": 2, "a": {SECRET: {"ips": [1]}}} => Replace, {"deleteBeforeReplace": true};
+        {"zone": 1}, {"zone": 2, "a": "{\"ips\": [1]}"}       => Replace, {"deleteBeforeReplace": true};
+        {"zone": 1}, {"zone": 2, "b": {"id": 1}}              => Replace, {"deleteBeforeReplace": true};
+        {"zone": 1}, {"zone": 2, "a": {"ips": [], "x": 1}}    => Replace, {"deleteBeforeReplace": false};
     }
 }
 

@@ -178,7 +178,7 @@ fn a_renamed_element_costs_as_an_edit_even_if_removals_are_ignored() {
 }
 
 #[test]
-fn position_decides_above_200_elements_that_match_only_under_rules() {
+fn a_reordering_is_refused_above_200_elements_that_match_only_under_rules() {
     let rules = r#"{"a": ["keyed(k, via)", "immutable"], "a[*].via": "default(1)"}"#;
     let reversed = |count: usize| {
         let olds: Vec<_> = (0..count).map(|k| json!({"k": k, "via": 1})).collect();
@@ -187,5 +187,5 @@ fn position_decides_above_200_elements_that_match_only_under_rules() {
     };
 
     assert_eq!(reversed(200), Outcome::NoOp);
-    assert_eq!(reversed(201), Outcome::Replace);
+    assert_eq!(reversed(201), Outcome::Refused("pairing-ambiguous"));
 }

@@ -19,10 +19,13 @@ fn rule_set(rules: &str) -> RuleSet {
     RuleSet::parse(format!(r#"{{"*": {rules}}}"#)).unwrap()
 }
 
-/// The action for two lists under the key `a`.
+/// The action for two lists under the key `a`. A refused pairing counts as the replacement that it would give.
 fn action(rules: &RuleSet, old: &[&str], new: &[&str]) -> DiffAction {
     let [old, new] = [old, new].map(|list| format!(r#"{{"a": [{}]}}"#, list.join(",")));
-    diff(old, new, rules, DiffOptions { resource_type: None, old_is: OldIs::Inputs }).unwrap().action
+    match diff(old, new, rules, DiffOptions { resource_type: None, old_is: OldIs::Inputs }) {
+        Err(error) if error.code == "pairing-ambiguous" => DiffAction::Replace,
+        result => result.unwrap().action,
+    }
 }
 
 /// Whether each old element can have a new one of its own that it equals, by trying every assignment.

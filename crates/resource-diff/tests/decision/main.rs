@@ -6,11 +6,14 @@
 mod table;
 
 mod costs;
+mod dead_rules;
 mod embedded;
 mod errors;
 mod flags;
+mod guesses;
 mod keyed_lists;
 mod laws;
+mod live;
 mod members;
 mod misspelled_costs;
 mod mistaken_rules;

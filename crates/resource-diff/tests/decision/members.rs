@@ -9,14 +9,14 @@ fn a_member_of_an_added_or_removed_block_costs_what_it_would_cost_alone() {
 
         rules {"a.*": "immutable", "a.note": "ignore", "a.pin": "write-only", "a.tier": "backend-default(1)"}
         {},                 {"a": {"note": 1}} => Update;
-        {},                 {"a": {"pin": 1}}  => Update;
+        {},                 {"a": {"pin": 1}}  => Refused("write-only-added");
         {"a": {"pin": 1}},  {}                 => Replace;
         {"a": {"tier": 1}}, {}                 => Update;
         {"a": {"tier": 2}}, {}                 => Replace;
 
         rules {"a.b": "computed", "a.b.c": "immutable", "tags": "ignore-keys(\"sys*\")", "tags.*": "immutable"}
         {"a": {"b": {"c": 1}}}, {} => Update;
-        {"tags": {"sys": 1}},   {} => Update;
+        {"tags": {"sys": 1}},   {} => NoOp;
         {"tags": {"own": 1}},   {} => Replace;
 
         // In JSON, a null member is a value, and so is a key with two underscores.

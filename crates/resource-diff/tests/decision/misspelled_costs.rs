@@ -50,22 +50,6 @@ fn a_typo_is_found_at_any_depth() {
 }
 
 #[test]
-fn a_missing_or_extra_wildcard_for_elements_is_refused() {
-    table! {
-        rules {"disks.size": "immutable"}
-        {"disks": [{"size": 1}]}, {"disks": [{"size": 2}]}
-            => Refused(MISSPELLED), {"quotes": ["disks.size", "disks[*].size", "mutable"]};
-        {"other": [{"size": 1}]}, {"other": [{"size": 2}]} => Update;
-
-        rules {"pods.ports.rules.from": "immutable"}
-        {}, {"pods": [{"ports": [{"rules": [{"from": 1}]}]}]} => Refused(MISSPELLED);
-
-        rules {"disk[*].size": "immutable"}
-        {"disk": {"size": 1}}, {"disk": {"size": 2}} => Refused(MISSPELLED);
-    }
-}
-
-#[test]
 fn missing_quotes_are_refused() {
     table! {
         rules {"config.sasl.login": "immutable"}
@@ -125,18 +109,8 @@ fn a_rule_that_matches_in_either_document_is_not_misspelled() {
 }
 
 #[test]
-fn an_empty_or_unknown_list_shows_no_extra_wildcard() {
+fn a_typo_is_found_for_an_empty_value() {
     table! {
-        rules {"zones[*]": "immutable", "a.ports[*]": "immutable"}
-        {},              {"zones": []}        => Update;
-        {"zones": null}, {"zones": []}        => Update;
-        {},              {"a": {"ports": []}} => Update;
-        {"zones": null}, {"zones": "a"}       => Refused(MISSPELLED);
-        {"zones": "a"},  {"zones": UNKNOWN}   => Refused(MISSPELLED);
-
-        rules {"nic": "one-or-many", "nic[*].ips[*]": "immutable"}
-        {}, {"nic": {"ips": null}} => Update;
-
         rules {"zoens": "immutable"}
         {}, {"zones": []} => Refused(MISSPELLED);
     }

@@ -200,15 +200,15 @@ fn a_mistake_that_decides_the_certainty_or_order_of_a_replacement_is_refused() {
         rules {"env": ["string", "immutable"], "zone": "immutable"}
         {"env": ["1"], "zone": "a"}, {"env": [1], "zone": UNKNOWN} => Refused(FOR_MEMBERS);
 
-        rules {"env": ["string", "immutable", "unique"], "zone": "immutable"}
+        rules {"env": ["string", "immutable", "delete-first"], "zone": "immutable"}
         {"env": ["1"], "zone": "a"}, {"env": [1], "zone": "b"} => Refused(FOR_MEMBERS);
         {"env": ["1"], "zone": "a"}, {"env": [2], "zone": "b"} => Replace, {"deleteBeforeReplace": true};
 
-        rules {"env": ["string", "immutable"], "env.A": "unique"}
+        rules {"env": ["string", "immutable"], "env.A": "delete-first"}
         {"env": {"A": "1", "B": [1]}}, {"env": {"A": 1, "B": [2]}}
             => Refused(FOR_MEMBERS), {"quotes": ["string", "env", "env.*", "env.*.*"]};
 
-        rules {"env": "immutable", "env.A": "unique", "env.*": "string", "env.*.*": "string"}
+        rules {"env": "immutable", "env.A": "delete-first", "env.*": "string", "env.*.*": "string"}
         {"env": {"A": "1", "B": [1]}}, {"env": {"A": 1, "B": [2]}} => Replace, {"deleteBeforeReplace": false};
     }
 }
@@ -219,7 +219,7 @@ fn of_several_suspect_rules_the_error_names_the_one_that_matters() {
         rules {"*": ["string", "immutable"], "tgas": "mutable"}
         {"tags": ["a"]}, {"tags": ["b"]} => Refused(MISSPELLED);
 
-        rules {"*": "immutable", "a": ["string", "unique"], "b": "trim", "c": "integer"}
+        rules {"*": "immutable", "a": ["string", "delete-first"], "b": "trim", "c": "integer"}
         {"a": ["1"], "b": ["x"], "c": [1]}, {"a": [1], "b": ["y"], "c": [2]}
             => Refused(FOR_MEMBERS), {"quotes": ["string", "a", "a.*"]};
     }

@@ -152,7 +152,7 @@ fn a_default_does_not_make_an_omitted_property_of_a_state_managed() {
     table! {
         rules {"a": ["json", "default(\"{}\")", "immutable"], "b": ["iam-policy", "default(\"{}\")"]} for State
         {"a": "{\"engine\":2}"},                                               {}          => NoOp;
-        {"a": "{\"engine\":2}"},                                               {"a": "{}"} => Replace;
+        {"a": "{\"engine\":2}"},                                               {"a": "{}"} => Refused("default-or-edit");
         {"b": "{\"Statement\":[{\"Effect\":\"Allow\",\"Action\":\"read\"}]}"}, {}          => NoOp;
 
         rules {"a": ["default(\"{}\")", "json", "immutable"]} for State

@@ -16,7 +16,7 @@ fn a_pattern_selects_keys_and_elements() {
         rules {"tags.*": "immutable"}
         {"tags": {"a": 1}}, {"tags": {"a": 2}} => Replace;
         {"tags": [1]},      {"tags": [2]}      => Replace;
-        {"tags": 1},        {"tags": 2}        => Update;
+        {"tags": 1},        {"tags": 2}        => Refused("rule-misspelled");
 
         rules {"ports[0]": "immutable"}
         {"ports": [1, 1]}, {"ports": [2, 1]} => Replace;

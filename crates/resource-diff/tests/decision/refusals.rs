@@ -64,9 +64,9 @@ fn a_replacement_that_may_be_drift_is_refused() {
     table! {
         rules {"a": "immutable(local)", "b": ["ignore-remote", "immutable"], "c.zone": "immutable(local)"}
         for State
-        {"a": 1}, {"a": 2}           => Refused("drift-or-edit"), {"quotes": ["a"]};
+        {"a": 1}, {"a": 2}           => Refused("drift-or-edit"), {"quotes": ["a", "live"]};
         {"b": 1}, {"b": 2}           => Refused("drift-or-edit");
-        {},       {"c": {"zone": 1}} => Refused("drift-or-edit"), {"quotes": ["c"]};
+        {},       {"c": {"zone": 1}} => Refused("drift-or-edit"), {"quotes": ["c", "live"]};
         {},       {"c": {"tag": 1}}  => Update;
         {"a": 1}, {"a": 1}           => NoOp;
 

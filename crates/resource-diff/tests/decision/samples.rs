@@ -26,6 +26,7 @@ fn a_value_may_be_dropped_only_if_all_of_it_is_ignored_at_every_index() {
         (r#"{"a[*].client": "ignore", "a": "set"}"#, IN_LIST, true),
         // The real value may be at another index.
         (r#"{"a[0].client": "ignore"}"#, IN_LIST, false),
+        (r#"{"a[*].client": "ignore", "a[name=1].client.region": "optional"}"#, IN_LIST, false),
         (r#"{"a[*].client": "ignore", "a[1].client": "optional"}"#, IN_LIST, false),
         (r#"{"a[*].client": "ignore", "a[1].client": "stable"}"#, IN_LIST, true),
         (r#"{"a[*].client": "ignore", "b[1].client": "optional"}"#, IN_LIST, true),

@@ -23,13 +23,12 @@ fn computed_is_ignored_unless_the_configuration_sets_it() {
 }
 
 #[test]
-fn write_only_is_ignored_if_the_old_value_is_missing() {
+fn write_only_is_ignored_if_a_state_lacks_it() {
     table! {
-        rules {"a": "write-only"}
+        rules {"a": "write-only"} for State
         {},          {"a": 1}          => NoOp;
         {"a": {}},   {"a": {"x": 1}}   => NoOp;
         {"a": 1},    {"a": 2}          => Update;
-        {"a": 1},    {}                => Update;
         {"a": [1]},  {"a": [1, 2]}     => Update;
         {"a": [{}]}, {"a": [{"x": 1}]} => Update;
     }
@@ -219,7 +218,7 @@ fn a_scope_applies_to_a_value_that_the_rules_count_as_omitted() {
         {"a": "x"}, {"a": ""} => NoOp;
         {"a": "y"}, {"a": ""} => Update;
 
-        rules {"a": ["write-only", "null-is-missing"]}
+        rules {"a": ["write-only", "null-is-missing"]} for State
         {"a": null}, {"a": "x"}  => NoOp;
         {"a": "x"},  {"a": null} => Update;
 
@@ -260,5 +259,32 @@ fn the_scope_of_another_rule_excuses_no_member_against_a_default_document() {
 
         rules {"a": ["default(\"{}\")", "json", "allow-extra", "immutable"]}
         {"a": "{\"k\": 1}"}, {} => NoOp;
+    }
+}
+
+#[test]
+fn arguments_pass_through_the_normalizers_before_them() {
+    table! {
+        rules {"a": ["integer", "optional(7)"], "b": ["duration", "backend-default(\"1h\")"], "c": ["optional(7)", "integer"]}
+        {"a": "7"},           {} => NoOp;
+        {"a": {SECRET: "7"}}, {} => NoOp;
+        {"a": "8"},           {} => Update;
+        {"b": "60m"},         {} => NoOp;
+        {"b": "61m"},         {} => Update;
+        {"c": "7"},           {} => Update;
+    }
+}
+
+#[test]
+fn an_omitted_map_of_ignored_keys_is_no_change() {
+    table! {
+        rules {"tags": ["ignore-keys(\"aws:*\")", "immutable"], "a.tags": ["ignore-keys(\"aws:*\")", "immutable"]}
+        {"tags": {"aws:stack": 1}},            {} => NoOp;
+        {"tags": {"aws:stack": 1, "team": 1}}, {} => Replace;
+        {"a": {"tags": {"aws:stack": 1}}},     {} => Update;
+
+        rules {"a": "allow-extra", "b": "ignore-keys(\"*\")"}
+        {"a": {"team": 1}}, {} => Update;
+        {"b": {"team": 1}}, {} => Update;
     }
 }

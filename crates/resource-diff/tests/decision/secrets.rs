@@ -56,17 +56,25 @@ fn rules_apply_to_the_content() {
 }
 
 #[test]
-fn a_secret_object_is_refused_if_its_content_would_give_another_action() {
+fn a_secret_object_costs_what_its_content_does() {
     table! {
         rules {"login.user": "immutable"}
-        {"login": {SECRET: {"user": 1, "password": 1}}}, {"login": {SECRET: {"user": 1, "password": 2}}}
-            => Refused("rule-inside-secret"), {"quotes": ["login"]};
-        {"login": {SECRET: {"user": 1, "password": 1}}}, {"login": {"user": 1, "password": 2}}
-            => Refused("rule-inside-secret");
-        {"login": {"user": 1, "password": 1}}, {"login": {SECRET: {"user": 1, "password": 2}}}
-            => Refused("rule-inside-secret");
-        {"login": {"user": 1, "password": {SECRET: 1}}}, {"login": {"user": 1, "password": {SECRET: 2}}}
-            => Update;
+        {"login": {SECRET: {"user": 1, "password": 1}}}, {"login": {SECRET: {"user": 1, "password": 2}}} => Update;
+        {"login": {SECRET: {"user": 1, "password": 1}}}, {"login": {"user": 1, "password": 2}}           => Update;
+        {"login": {"user": 1, "password": 1}},           {"login": {SECRET: {"user": 1, "password": 2}}} => Update;
+        {"login": {SECRET: {"user": 1}}},                {"login": {SECRET: {"user": "1"}}}
+            => Replace, {"mismatches": []};
+        {"login": {SECRET: {"user": 1, "password": 1}}}, {"login": {SECRET: {"user": UNKNOWN, "password": 2}}}
+            => UpdateOrReplace;
+
+        rules {"users": "keyed(name)", "users[name=\"a\"].role": "immutable"}
+        {"users": [{SECRET: {"name": "a", "role": 1}}]}, {"users": [{SECRET: {"name": "a", "role": 2}}]} => Replace;
+        {"users": [{SECRET: {"name": "b", "role": 1}}]}, {"users": [{SECRET: {"name": "b", "role": 2}}]} => Update;
+        {"users": [{"name": {SECRET: "a"}, "role": 1}]}, {"users": [{"name": {SECRET: "a"}, "role": 2}]} => Replace;
+
+        rules {"users": ["keyed(name)", "immutable"]}
+        {"users": [{SECRET: {"name": 1}}, {SECRET: {"name": 2}}]},
+        {"users": [{SECRET: {"name": 2}}, {SECRET: {"name": 1}}]} => NoOp;
 
         // The list is not a secret, although it holds one.
         rules {"users": "keyed(name)", "users[*].role": "immutable"}
@@ -74,11 +82,12 @@ fn a_secret_object_is_refused_if_its_content_would_give_another_action() {
         {"users": [{"name": 2}, {"name": 1, "key": {SECRET: 2}}]} => Update;
 
         rules {"login": "ignore", "login.user": "optional"}
-        {"login": {SECRET: {"user": 1}}}, {"login": {SECRET: {"user": 2}}} => Refused("rule-inside-secret");
+        {"login": {SECRET: {"user": 1}}}, {"login": {SECRET: {"user": 2}}} => Update;
+        {"login": {SECRET: {"etag": 1}}}, {"login": {SECRET: {"etag": 2}}} => NoOp;
 
         rules {"login": "json", "login.user": "immutable"}
-        {"login": {SECRET: "{\"user\": 1}"}}, {"login": {SECRET: "{\"user\": 2}"}}
-            => Refused("rule-inside-secret");
+        {"login": {SECRET: "{\"user\": 1}"}}, {"login": {SECRET: "{\"user\": 2}"}} => Replace;
+        {"login": {SECRET: "{\"user\": 1}"}}, {"login": {SECRET: "{\"user\": 1, \"a\": 2}"}} => Update;
 
         // Pulumi's own keys stay ignored.
         rules {"*.user": "immutable"}
@@ -99,7 +108,7 @@ fn a_null_or_empty_secret_counts_as_its_content() {
         {"a": {SECRET: null}}, {"a": [null]}  => Update;
         {"a": {SECRET: null}}, {"a": ["2Gi"]} => Update;
 
-        rules {"a": ["write-only", "null-is-missing", "immutable"], "a[*]": "string"}
+        rules {"a": ["write-only", "null-is-missing", "immutable"], "a[*]": "string"} for State
         {"a": null}, {"a": {SECRET: ["x"]}} => NoOp;
 
         rules {"a": ["computed", "empty-is-missing"], "a[*]": "string"}

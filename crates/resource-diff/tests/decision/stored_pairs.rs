@@ -85,6 +85,11 @@ fn decide_case(file: &Document, case: NodeId) -> Option<Value> {
         return None;
     }
 
+    // A report that is not told what the old document is ignores an added `write-only` value.
+    if options["oldIs"].is_null() && file.raw(case).contains("write-only") {
+        return None;
+    }
+
     let text = |name| file.member(case, name).map(|node| file.raw(node));
     let rules = RuleSet::parse(text("rules").unwrap_or("{}")).ok()?;
     let old_is = if options["oldIs"] == "state" { OldIs::State } else { OldIs::Inputs };

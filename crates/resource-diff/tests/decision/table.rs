@@ -140,7 +140,7 @@ pub fn encoded(document: &str) -> String {
     json
 }
 
-fn has_fields(result: &Result<Diff, DiffError>, expected: &str) -> bool {
+pub fn has_fields(result: &Result<Diff, DiffError>, expected: &str) -> bool {
     if expected.is_empty() {
         return true;
     }

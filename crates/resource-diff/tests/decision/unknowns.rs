@@ -42,7 +42,7 @@ fn an_unknown_block_may_change_anything_in_it() {
 #[test]
 fn a_scope_keyword_settles_an_unknown_value() {
     table! {
-        rules {"a": "ignore", "b": "write-only", "c": "computed"}
+        rules {"a": "ignore", "b": "write-only", "c": "computed"} for State
         {"a": 1},       {"a": UNKNOWN} => NoOp;
         {},             {"b": UNKNOWN} => NoOp;
         {"c": UNKNOWN}, {}             => NoOp;

@@ -64,7 +64,7 @@ fn a_top_level_key_that_only_a_state_has_is_ignored() {
         {},              {"a": 1}    => Replace;
         {"a": 1},        {"a": 2}    => Replace;
         {"a": 1},        {"a": null} => Replace;
-        {"a": {"b": 1}}, {"a": {}}   => Replace;
+        {"a": {"b": 1}}, {"a": {}}   => Refused("default-or-edit");
         {"a": [1, 2]},   {"a": [1]}  => Replace;
 
         rules {"a": "json"} for State

@@ -41,6 +41,7 @@ impl ReviewedPlan {
 
         if matches!(action, Action::Update | Action::Replace) && !change.may_lack_marked_line() {
             self.add_attribute_causes(index, action, &mut causes);
+            causes.extend(self.drift_causes(index).into_iter().take(MAX_CAUSES));
             for (path, event) in self.valueless_causes(index).take(MAX_CAUSES) {
                 let valueless = self.valueless_cause(index, path, *event);
                 causes.retain(|because| because.path != valueless.path);
@@ -72,6 +73,24 @@ impl ReviewedPlan {
             causes.extend(self.fallback_cause(index));
         }
         causes
+    }
+
+    /// The drift in an entry's live object, if that entry is updated.
+    pub(super) fn drift_causes(&self, index: ChangeId) -> Vec<Because> {
+        if self.happens(index) != Action::Update || !self.changes()[index].has_live_object() {
+            return Vec::new();
+        }
+        let Some(reviewed) = self.resource(index) else { return Vec::new() };
+
+        let cause = |path: &Path| Because {
+            path: Some(path.to_string()),
+            event: None,
+            of: None,
+            by: ChangedBy::Remote,
+            probable: false,
+            from_state: false,
+        };
+        reviewed.decision().drift.repaired.iter().map(cause).collect()
     }
 
     /// The attributes whose sensitive marks change, if the input shows that no value does.

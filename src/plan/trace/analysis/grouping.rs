@@ -25,6 +25,11 @@ pub fn grouping_keys(
     is_shown: impl Fn(&AssessedDifference) -> bool,
 ) -> Option<GroupingKeys> {
     let decision = reviewed.decision();
+    // The keys do not cover an entry's drift, so such a resource is grouped by its rows.
+    if !decision.drift.repaired.is_empty() {
+        return None;
+    }
+
     let mut shape = String::new();
     let mut values = Sha256::new();
     let mut sketches = Vec::new();

@@ -200,7 +200,7 @@ impl ReviewedPlan {
     /// The verdict if it does not depend on the differences.
     fn verdict_by_event(&self, index: ChangeId) -> Option<ReallyChanges> {
         let (change, action) = (&self.changes()[index], self.happens(index));
-        if change.pulumi.is_already_deleted {
+        if change.pulumi.is_already_deleted || !self.drift_causes(index).is_empty() {
             return Some(ReallyChanges::Yes);
         }
 

@@ -32,6 +32,9 @@ use std::collections::BTreeSet;
 /// Generated code records the names of the inputs under this key of the state.
 const INPUT_KEYS: &str = "_inputKeys";
 
+/// Under this key, it records the values that the service has displaced.
+const EARLIER_VALUES: &str = "_earlierValues";
+
 #[derive(Debug, Serialize)]
 pub struct DiffArguments {
     /// The state, as indented JSON.
@@ -79,7 +82,7 @@ impl ReviewedPlan {
 }
 
 fn is_bookkeeping(key: &str) -> bool {
-    is_engine_key_in_state(key) || key == INPUT_KEYS
+    is_engine_key_in_state(key) || key == INPUT_KEYS || key == EARLIER_VALUES
 }
 
 /// Whether both sides have a value for an input, and the two are known to differ.

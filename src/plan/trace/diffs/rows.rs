@@ -45,6 +45,7 @@ impl ReviewedPlan {
         };
         let differences = &self.analysis(id).differences;
         let mut rows = reviewed.rows(differences, facts);
+        rows.retain(|row| !reviewed.decision().hides_row(row));
         if change.section == Section::Declaration {
             rows.extend(whole_map_row(&reviewed));
         }
@@ -63,6 +64,7 @@ impl ReviewedPlan {
             _ => {}
         }
         rows.extend(valueless_rows(change, &reviewed, differences));
+        rows.extend(reviewed.decision().drift.repaired.iter().map(|path| drift_row(&reviewed, path)));
         if matches!(self.happens(id), Action::Update | Action::Replace) {
             rows.extend(provider_row(change, &reviewed));
         }
@@ -237,6 +239,13 @@ fn real_row(path: String) -> DiffRow {
         really_changes: ReallyChanges::Yes,
         ..valueless_row(path)
     }
+}
+
+/// Shows only the input, because a response has no marks for its secrets.
+fn drift_row(reviewed: &ReviewedResource, path: &Path) -> DiffRow {
+    let rules = reviewed.decision().sites.differences.rules();
+    let input = reviewed.explained.masking.value_at(rules, &reviewed.documents.new, path);
+    DiffRow { new: input, mark: Some(RowMark::Drift), ..real_row(path.to_string()) }
 }
 
 /// Names the old and the new provider of a resource. The name of a default provider has its version.

@@ -14,7 +14,14 @@ pub fn unchanged(
     limits: Limits,
 ) -> Option<Resource> {
     let ChangeValues::Pair(
-        ref sides @ SideSpans { old: Some(old), new: Some(new), unknown: None, is_state: false, .. },
+        ref sides @ SideSpans {
+            old: Some(old),
+            new: Some(new),
+            unknown: None,
+            is_state: false,
+            live: None,
+            ..
+        },
     ) = change.values
     else {
         return None;

@@ -43,6 +43,7 @@ use json_diff::json::{self, Document, Limits, NodeId, ParseFailure, Source};
 use json_diff::path::{Path, Step};
 use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value;
+use resource_diff::LiveObject;
 use resource_diff::rules::{Rules, Term};
 use std::rc::Rc;
 
@@ -126,8 +127,11 @@ pub fn decide(
         // A block that can occur only once has no hidden siblings, so its index is known after all.
         Rc::make_mut(gaps).unindexed_lists.retain(|list| !facts.is_single(list));
     }
-    let plan_metadata =
-        Rc::new(plan_metadata(plan, change, &documents, &rules, type_facts.as_deref(), effects));
+    let live = live_object(plan, change, limits(options.limits))?;
+    // `diff` compares lists by position, and what a live object confirms depends on that.
+    let lists = if live.is_some() { ListMode::Positions } else { ListMode::Shifts };
+    let plan_metadata = plan_metadata(plan, change, &documents, &rules, type_facts.as_deref(), effects);
+    let plan_metadata = Rc::new(PlanMetadata { live, ..plan_metadata });
 
     let changes = match &change.values {
         ChangeValues::Changes(changes) => {
@@ -136,8 +140,7 @@ pub fn decide(
         }
         _ => None,
     };
-    let decision =
-        Rc::new(ResourceDecision::with_lists(&documents, rules, options, plan_metadata, ListMode::Shifts));
+    let decision = Rc::new(ResourceDecision::with_lists(&documents, rules, options, plan_metadata, lists));
 
     let display = DisplayContext {
         labels: side_labels(plan, change),
@@ -154,6 +157,18 @@ pub fn decide(
         first_finding: 0,
         cache: ReviewCache::default(),
     })
+}
+
+/// Parses the responses of an entry.
+fn live_object(plan: &Plan, change: &ResourceChange, limits: Limits) -> Result<Option<LiveObject>, Problem> {
+    let ChangeValues::Pair(SideSpans { live: Some(live), live_after_apply, .. }) = change.values else {
+        return Ok(None);
+    };
+
+    let read = |span| {
+        pulumi_value::read_part(&plan.source, span, limits).map(Rc::new).map_err(|failure| failure.problem)
+    };
+    Ok(Some(LiveObject { now: read(live)?, after_apply: live_after_apply.map(read).transpose()? }))
 }
 
 /// Collects everything that the comparison needs to know about a resource besides its values and rules.
@@ -212,6 +227,8 @@ fn plan_metadata(
         },
         has_hidden_parents: false,
         wrapper_kind: NameKind::default(),
+        is_entry: change.tool.lists_own_resources && plan.sides == ComparedSides::Planned,
+        live: None,
         consequences: consequences(plan, documents, change),
         unchanged_dependencies: effects
             .unchanged_dependencies

@@ -19,6 +19,8 @@ use std::rc::Rc;
 /// Keys that name a resource, by priority.
 const NAMES: [&str; 4] = ["address", "urn", "name", "id"];
 
+const RESPONSES: [&str; 2] = ["live", "liveAfterApply"];
+
 pub fn is_named(entry: Cursor) -> bool {
     entry.has("type") || NAMES.iter().any(|name| entry.has(name))
 }
@@ -173,5 +175,34 @@ fn sides_of(builder: &mut PlanBuilder, pair: Cursor) -> SideSpans {
     }
 
     let [old, new] = ["old", "new"].map(|name| pair.span_of(name).filter(|span| !builder.is_null(*span)));
-    SideSpans { old, new, state: old, is_state: old_is == "\"state\"", ..SideSpans::default() }
+    let sides = SideSpans { old, new, state: old, is_state: old_is == "\"state\"", ..SideSpans::default() };
+    if old.is_none() || new.is_none() {
+        return sides;
+    }
+
+    if let Some((field, problem)) = response_problem(pair, sides.is_state) {
+        builder.report(Code::PlanEntry, format!("`{field}` {problem}"), pair.span_of(field));
+        return sides;
+    }
+    let [live, live_after_apply] =
+        RESPONSES.map(|name| pair.get(name).filter(|response| response.is_map()).map(Cursor::span));
+    SideSpans { live, live_after_apply, ..sides }
+}
+
+/// Finds a response for which `diff` would throw. A Boolean is a field of the tool's own.
+fn response_problem(pair: Cursor, is_state: bool) -> Option<(&'static str, &'static str)> {
+    let [live, after_apply] = RESPONSES;
+    let is_object = |name| pair.get(name).is_some_and(Cursor::is_map);
+    let is_flag =
+        pair.get(live).is_some_and(|value| matches!(value.kind(), NodeKind::True | NodeKind::False));
+
+    if pair.has(live) && !is_object(live) && !is_flag {
+        Some((live, "must be an object; if the resource is gone, omit `old`"))
+    } else if is_object(live) && is_state {
+        Some((live, "requires the last inputs as `old`; omit `oldIs`"))
+    } else if pair.get(after_apply).is_some() && !RESPONSES.into_iter().all(is_object) {
+        Some((after_apply, "must be an object, and requires `live`"))
+    } else {
+        None
+    }
 }

@@ -12,7 +12,7 @@ use crate::model::dynamic_provider::{Language, language};
 use crate::providers::pulumi_engine::{Property, WireForm, ignore_changes};
 use crate::resource::verdict::{Documents, ResourceDecision, ThreeWay};
 use crate::schema::diagnostics::{diagnostics, first_of};
-use crate::schema::{Action, Diagnostic, Input};
+use crate::schema::{Diagnostic, Input};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::diff::{DocumentRefs, Side};
 use json_diff::json::{Document, NodeId, NodeKind};
@@ -61,7 +61,6 @@ impl ResourceDecision {
             new_problems.push(Problem::new(Code::StableChanged, message, None));
         }
 
-        new_problems.extend(self.name_conflict(documents));
         if let Some(language) = self.language() {
             new_problems.extend(dynamic_provider::value_problems(language, self));
         }
@@ -87,22 +86,6 @@ impl ResourceDecision {
         );
         let span = document.span(self.sites.differences.main_node(context.site, side));
         Problem::new(Code::NotANumber, message, span)
-    }
-
-    /// Reports a create-before-delete replacement whose unique property would conflict with the old resource.
-    fn name_conflict(&self, documents: &Documents) -> Option<Problem> {
-        let verdict = self.resource(documents).verdict;
-        if verdict.action != Action::Replace || verdict.delete_before_replace {
-            return None;
-        }
-        let [kept, _] = self.sites.flagged(documents.pair(), Flag::Unique);
-        let message = format!(
-            "`{}` must be unique and is unchanged, so creating the replacement will fail while the old \
-             resource exists",
-            kept.first()?
-        );
-        let problem = Problem::new(Code::UniqueStays, message, None);
-        Some(problem.with_note("Set `deleteBeforeReplace: true` to delete the old resource first."))
     }
 
     /// Reports `ignoreChanges` paths that would add or remove an element, or create a parent.

@@ -1,0 +1,235 @@
+//! Brings the live object into a decision on two sets of inputs. It can cancel a replacement, or add an update.
+//!
+//! ```text
+//! rules  fifo: immutable, name: immutable
+//! last   {"name": "Jobs", "hours": 24}
+//! new    {"name": "Jobs", "hours": 24, "fifo": false}
+//! live   {"name": "jobs", "hours": "48", "fifo": false}
+//!
+//! edits  fifo    cancelled: the service has that value
+//! gaps   hours   drift that an update repairs
+//!        name    drift that only a replacement could undo: listed
+//! ```
+//!
+//! An *edit* is a difference between the last and the new inputs. A *gap* is one between a response and inputs.
+
+use super::comparison::{decide_documents, properties};
+use super::error::{DiffError, DiffInput};
+use super::places::{Places, place};
+use super::type_mismatches::type_mismatches;
+use crate::compare::{OldRole, canonical_text};
+use crate::decide::{ChangeEffect, DecidedSites, SiteContext, SiteDecision, sorted_names};
+use crate::kinds::{Action, Classification, OldIs, SettledBy};
+use crate::normalize::{NormalValue, is_empty_value};
+use crate::rules::{ResolvedRules, RuleState, Scope};
+use json_diff::diff::{DocumentPair, PairId, PathPart, Side};
+use json_diff::json::{Document, Limits};
+use json_diff::kinds::{ChangeKind, Dialect};
+use json_diff::path::{Path, PathSyntax, Step};
+use json_diff::pulumi_value;
+use json_diff::sort::Order;
+use std::cell::LazyCell;
+use std::rc::Rc;
+
+/// What the service returned, as JSON objects in the shape of the inputs.
+#[derive(Clone, Debug)]
+pub struct Responses {
+    /// The response now.
+    pub live: Vec<u8>,
+    /// The response after the last successful creation or update.
+    pub live_after_apply: Option<Vec<u8>>,
+}
+
+/// The parsed [`Responses`].
+#[derive(Clone, Debug)]
+pub struct LiveObject {
+    /// The response now.
+    pub now: Rc<Document>,
+    /// The response after the last successful creation or update.
+    pub after_apply: Option<Rc<Document>>,
+}
+
+/// Where the live object differs from the new inputs. The paths select elements by index.
+#[derive(Clone, Debug, Default)]
+pub struct Drift {
+    /// What an update restores.
+    pub repaired: Vec<Path>,
+    /// What only a replacement could restore, or the last apply did not.
+    pub unrepaired: Vec<Path>,
+}
+
+/// The places of the new inputs that the live object does not confirm.
+struct Unconfirmed {
+    all: Places,
+    /// Those that no update could reach from the live value.
+    beyond_update: Places,
+}
+
+impl LiveObject {
+    pub(super) fn read(Responses { live, live_after_apply }: Responses) -> Result<LiveObject, DiffError> {
+        let read = |text, input| properties(pulumi_value::read_live(text, Limits::default()), input);
+        Ok(LiveObject {
+            now: read(live, DiffInput::Live)?,
+            after_apply: live_after_apply.map(|text| read(text, DiffInput::LiveAfterApply)).transpose()?,
+        })
+    }
+
+    /// Cancels the replacements whose values the service already has, and finds the drift. `edits` must have
+    /// been decided with [`OldRole::LastInputs`].
+    pub fn settle(&self, edits: &mut DecidedSites) -> Drift {
+        self.cancel_replacements(edits);
+
+        let left_by_apply = self.left_by_apply(edits);
+        let replaced = edits.properties(SiteDecision::forces_replace);
+        let mut drift = Drift::default();
+        for (decision, gap) in
+            gaps(edits, &self.now, Side::New, OldRole::Drifted).contexts(SiteDecision::is_real)
+        {
+            if !decision.forces_replace() && left_by_apply.binary_search(&identity(&gap)).is_err() {
+                drift.repaired.push(repaired_path(&gap));
+            } else if replaced.binary_search(&gap.property()).is_err() {
+                drift.unrepaired.push(gap.path());
+            }
+        }
+        drift
+    }
+
+    /// The identities of the gaps that were there right after the last apply, sorted.
+    fn left_by_apply(&self, edits: &DecidedSites) -> Vec<Vec<u8>> {
+        let Some(response) = &self.after_apply else { return Vec::new() };
+
+        let earlier = gaps(edits, response, Side::Old, OldRole::Drifted);
+        let mut identities: Vec<_> =
+            earlier.contexts(SiteDecision::is_real).map(|(_, gap)| identity(&gap)).collect();
+        identities.order();
+        identities
+    }
+
+    pub(super) fn cancel_replacements(&self, edits: &mut DecidedSites) {
+        for (index, decision) in self.revised_decisions(edits) {
+            edits.decisions[index] = decision;
+        }
+    }
+
+    /// The edits that force no replacement after all, each with its position.
+    fn revised_decisions(&self, edits: &DecidedSites) -> Vec<(usize, SiteDecision)> {
+        let unconfirmed = |converts_types| {
+            LazyCell::new(move || {
+                Unconfirmed::new(&gaps(edits, &self.now, Side::New, OldRole::Confirming { converts_types }))
+            })
+        };
+        let (in_any_type, in_new_type) = (unconfirmed(true), unconfirmed(false));
+        let retyped = retyped_properties(edits);
+
+        let mut revised = Vec::new();
+        for (index, (decision, site)) in edits.site_decisions().enumerate() {
+            let edit = edits.context(site);
+            if decision.forces_replace() && can_be_confirmed(&edit) {
+                // Only a live value of the new type shows that an edit of the type has arrived.
+                let is_retyped = retyped.binary_search(&edit.property()).is_ok();
+                let unconfirmed = if is_retyped { &in_new_type } else { &in_any_type };
+                revised.push((index, unconfirmed.revise(&edit, *decision)));
+            }
+        }
+        revised
+    }
+}
+
+impl Unconfirmed {
+    fn new(gaps: &DecidedSites) -> Unconfirmed {
+        let (mut all, mut beyond_update) = (Vec::new(), Vec::new());
+        for (decision, gap) in gaps.contexts(|_| true) {
+            // A value that the service lacks confirms nothing, even if a rule gives it a default.
+            let is_open = decision.has_effect() || is_empty(&gap, Side::Old);
+            // An extra element shifts a list without keys. An extra key leaves the other keys as they are.
+            let is_by_position = matches!(gap.differences.paths.part(gap.site.path), PathPart::Index(_));
+            if !is_open || (gap.site.kind == ChangeKind::Delete && !is_by_position) {
+                continue;
+            }
+
+            let is_updatable =
+                gap.site.kind == ChangeKind::Update && decision.is_real() && !decision.forces_replace();
+            all.push(place(&gap));
+            if !is_updatable {
+                beyond_update.push(place(&gap));
+            }
+        }
+        Unconfirmed { all: Places::new(all), beyond_update: Places::new(beyond_update) }
+    }
+
+    fn revise(&self, edit: &SiteContext, decision: SiteDecision) -> SiteDecision {
+        let span = place(edit);
+        if !self.all.overlap(span) {
+            let classification = Classification::Ignored(SettledBy::BuiltIn);
+            return SiteDecision { classification, effect: ChangeEffect::NONE, ..decision };
+        }
+
+        // A value that decreases against the last inputs may still increase against the live object.
+        let has_own_place = edit.new.is_some_and(|new| edit.documents.new.span(new) == span);
+        if edit.resolved().cost().has_direction() && has_own_place && !self.beyond_update.overlap(span) {
+            let least = decision.effect.least.min(Action::Update);
+            return SiteDecision {
+                effect: ChangeEffect { least, most: Action::Update, ..decision.effect },
+                ..decision
+            };
+        }
+        decision
+    }
+}
+
+/// Compares a response with one side of the edits.
+fn gaps(edits: &DecidedSites, response: &Rc<Document>, inputs: Side, role: OldRole) -> DecidedSites {
+    let inputs = Rc::clone(edits.differences.pairs.pair(PairId::MAIN).side(inputs));
+    decide_documents([Rc::clone(response), inputs], Rc::clone(edits.differences.rules()), OldIs::Inputs, role)
+}
+
+/// The inputs have no index for an element that only the service has, so its list stands for it.
+fn repaired_path(gap: &SiteContext) -> Path {
+    let mut path = gap.path();
+    if gap.site.kind == ChangeKind::Delete && !gap.differences.paths.ends_with_key(gap.site.path) {
+        path.0.pop();
+    }
+    path
+}
+
+/// The properties in which an edit of only a type forces replacement, sorted.
+fn retyped_properties(edits: &DecidedSites) -> Vec<String> {
+    let forcing = type_mismatches(edits).into_iter().filter(|mismatch| mismatch.forces_replace);
+    let paths = forcing.filter_map(|mismatch| Path::parse(&mismatch.path, PathSyntax::Own).ok());
+    sorted_names(paths.map(|path| path.first_name()).collect())
+}
+
+/// A service that withholds a value returns nothing or an empty one, so no response confirms a removal. A
+/// secret object is one difference, and may hide one.
+fn can_be_confirmed(edit: &SiteContext) -> bool {
+    let is_secret_object = |side| {
+        matches!(edit.differences.normal_value(edit.site, side), Some((NormalValue::Container(..), true)))
+    };
+    let may_remove = edit.site.kind != ChangeKind::Add
+        && (is_empty(edit, Side::New) || is_secret_object(Side::Old) || is_secret_object(Side::New));
+
+    let is_write_only = |rules: &ResolvedRules| rules.scope(Scope::WriteOnly).is_some();
+    let has_write_only =
+        is_write_only(edit.resolved()) || edit.effect_inside(&is_write_only).most == Action::Replace;
+    !may_remove && !has_write_only
+}
+
+fn is_empty(context: &SiteContext, side: Side) -> bool {
+    context.differences.normal_value(context.site, side).is_some_and(|(value, _)| is_empty_value(&value))
+}
+
+/// The two values of a gap, and its path without indexes, since elements may move.
+fn identity(gap: &SiteContext) -> Vec<u8> {
+    let mut path = gap.path();
+    path.0.retain(|step| matches!(step, Step::Key(_)));
+
+    let DocumentPair { old, new, .. } = gap.differences.pair_at(gap.site.path);
+    let mut identity = path.to_string().into_bytes();
+    for (document, node) in [(old, gap.old), (new, gap.new)] {
+        let (rules, no_rules) = (gap.differences.rules(), RuleState::default());
+        let text = node.and_then(|node| canonical_text(rules, Dialect::Json, document, node, &no_rules));
+        identity.push(0);
+        identity.extend(text.unwrap_or_default());
+    }
+    identity
+}

@@ -1,0 +1,117 @@
+//! `diff_live`. A row has the last inputs, the new inputs, the live object and, optionally, the response after
+//! the last apply.
+
+use crate::table::{Outcome, encoded, has_fields};
+use resource_diff::{Responses, RuleSet, diff_live};
+
+macro_rules! live_table {
+    ($(rules $rules:tt $({$($last:tt)*}, $new:tt, $live:tt $(, $after:tt)? => $outcome:ident $(, $fields:tt)?;)+)+) => {
+        $($(check(
+            stringify!($rules),
+            [stringify!({$($last)*}), stringify!($new), stringify!($live), stringify!($($after)?)],
+            Outcome::$outcome,
+            stringify!($($fields)?),
+        );)+)+
+    };
+}
+
+#[track_caller]
+fn check(rules: &str, row @ [last, new, live, after]: [&str; 4], outcome: Outcome, fields: &str) {
+    let responses = Responses {
+        live: encoded(live).into(),
+        live_after_apply: (!after.is_empty()).then(|| encoded(after).into()),
+    };
+    let set = RuleSet::parse(format!(r#"{{"*": {rules}}}"#)).unwrap();
+
+    let result = diff_live(encoded(last), encoded(new), responses, &set, None);
+    assert!(
+        Outcome::of(&result) == outcome && has_fields(&result, fields),
+        "{rules}\n{row:#?}\nfound {result:?}"
+    );
+}
+
+#[test]
+fn only_an_edit_replaces() {
+    live_table! {
+        rules {"*": "immutable"}
+        {"a": "X"},      {"a": "X"},      {"a": "x", "id": 1}       => NoOp, {"unrepaired": ["a"]};
+        {"a": {"b": 1}}, {"a": {"b": 1}}, {"a": {"b": "1", "c": 2}} => NoOp, {"unrepaired": []};
+        {"a": 1},        {"a": 2},        {"a": 1}                  => Replace, {"unrepaired": []};
+        {"a": 1},        {},              {"a": 1}                  => Replace;
+    }
+}
+
+#[test]
+fn no_keyword_for_responses_hides_an_edit() {
+    live_table! {
+        rules {"a": "write-only", "b": "allow-extra", "c": "backend-default", "d.e": ["write-only", "immutable"], "f": "computed"}
+        {},              {"a": 1},        {}              => Update;
+        {"b": {"k": 1}}, {"b": {}},       {"b": {"k": 1}} => Update;
+        {"c": 1},        {},              {"c": 1}        => Update;
+        {},              {"d": {"e": 1}}, {"d": {"e": 1}} => Replace;
+        {"f": 1},        {},              {"f": 1}        => NoOp;
+    }
+}
+
+#[test]
+fn a_live_value_cancels_only_a_replacement_that_it_confirms() {
+    live_table! {
+        rules {"a": "immutable", "b": "immutable", "w": ["write-only", "immutable"], "d": ["default(1)", "immutable"]}
+        {},              {"a": false},       {"a": "false"}       => NoOp;
+        {"a": 1},        {"a": 2},           {"a": 2}             => NoOp;
+        {},              {"m": 1},           {"m": 1}             => Update;
+        {"a": "3"},      {"a": 3},           {"a": "3"}           => Replace;
+        {"a": "3"},      {"a": 3},           {"a": 3}             => NoOp;
+        {"m": "3"},      {"m": 3, "b": 1},   {"m": "3", "b": "1"} => Update;
+        {},              {"a": 1},           {}                   => Replace;
+        {"d": 2},        {"d": 1},           {}                   => Replace;
+        {"w": 1},        {"w": 2},           {"w": 2}             => Replace;
+        {"a": 1},        {},                 {}                   => Replace;
+        {"a": "x"},      {"a": ""},          {"a": ""}            => Replace;
+        {"a": 1},        {"a": UNKNOWN},     {"a": 1}             => NoOpOrReplace;
+        {"a": [1]},      {"a": [1, 2]},      {"a": [1, 2, 3]}     => Replace;
+        {"a": {SECRET: 1}}, {"a": {SECRET: 2}}, {"a": 2}          => NoOp;
+
+        rules {"a": "keyed(name)", "a[*].kind": "immutable"}
+        {"a": [{"name": 1}, {"name": 2}]}, {"a": [{"name": 1, "kind": 7}, {"name": 2}]},
+        {"a": [{"name": 2}, {"name": 1, "kind": 7}]} => NoOp;
+        {"a": [{"name": 1}, {"name": 2}]}, {"a": [{"name": 1, "kind": 7}, {"name": 2}]},
+        {"a": [{"name": 2, "kind": 7}, {"name": 1}]} => Replace;
+    }
+}
+
+#[test]
+fn drift_updates_unless_the_last_apply_left_it() {
+    live_table! {
+        rules {"a": "stable", "w": "write-only", "r": "ignore-remote", "o": "optional"}
+        {"a": 1},    {"a": 1},    {"a": 2}           => Update, {"changedKeys": ["a"], "stables": []};
+        {"a": 1},    {"a": 1},    {}                 => Update;
+        {"a": [1]},  {"a": [1]},  {"a": [1, 2]}      => Update;
+        {},          {},          {"o": 1}           => Update, {"changedKeys": ["o"]};
+        {"a": null}, {"a": null}, {}                 => NoOp;
+        {"w": 1},    {"w": 1},    {}                 => NoOp;
+        {"r": 1},    {"r": 1},    {"r": 2}           => NoOp;
+        {"a": 1},    {"a": 1},    {"a": 2}, {"a": 2} => NoOp, {"unrepaired": ["a"]};
+        {"a": 1},    {"a": 1},    {"a": 3}, {"a": 2} => Update, {"unrepaired": []};
+    }
+}
+
+#[test]
+fn a_decrease_replaces_only_below_both_the_last_input_and_the_live_value() {
+    live_table! {
+        rules {"n": "increase-only"}
+        {"n": 3},  {"n": 3},  {"n": 12} => NoOp,   {"unrepaired": ["n"]};
+        {"n": 3},  {"n": 6},  {"n": 12} => Update, {"unrepaired": ["n"]};
+        {"n": 3},  {"n": 12}, {"n": 12} => Update, {"unrepaired": []};
+        {"n": 12}, {"n": 6},  {"n": 3}  => Update;
+        {"n": 12}, {"n": 6},  {"n": 12} => Replace;
+    }
+}
+
+#[test]
+fn refusals_see_only_the_edits_that_stand() {
+    live_table! {
+        rules {"size": "increase-only"}
+        {"size": "1Gi"}, {"size": "2Gi"}, {"size": "2Gi"} => NoOp;
+    }
+}

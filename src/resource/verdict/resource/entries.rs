@@ -1,0 +1,85 @@
+//! What is particular to an entry of a tool's own list: the rules are that tool's, and it may have a live object.
+//!
+//! ```text
+//! rules  hours: integer
+//! old    {"hours": "72", "size": 1}
+//! new    {"hours": 72,   "size": 2}
+//! ```
+//!
+//! The tool sees only `size` change, so `hours` is counted, but is no finding.
+
+use crate::resource::verdict::documents::Documents;
+use crate::resource::verdict::plan_metadata::PlanMetadata;
+use crate::resource::verdict::undisplayed::visible_part;
+use crate::schema::{Action, Classification, SettledBy};
+use json_diff::path::Path;
+use json_diff::path_set::PatternSet;
+use json_diff::sort::Order;
+use resource_diff::Drift;
+use resource_diff::compare::Differences;
+use resource_diff::decide::{DecidedSites, SiteDecision};
+
+/// Decides with the live object, if there is one. The result has only the drift that no edit covers, at paths that
+/// a report may show.
+pub fn settle(sites: &mut DecidedSites, documents: &Documents, plan_metadata: &PlanMetadata) -> Drift {
+    let Some(live) = &plan_metadata.live else { return Drift::default() };
+    let Drift { repaired, unrepaired } = live.settle(sites);
+
+    let shown = |paths: Vec<Path>| {
+        let shorten = |path| visible_part(&part_in_inputs(path, documents), plan_metadata);
+        let mut shown: Vec<Path> = paths.into_iter().map(shorten).collect();
+        shown.order();
+        shown.dedup_by(|inner, outer| outer.contains(inner));
+        shown
+    };
+    let Differences { paths, pairs, .. } = &sites.differences;
+    let edits = sites.contexts(SiteDecision::has_effect);
+    let edited: PatternSet = edits.map(|(_, edit)| paths.positional(pairs, edit.site.path)).collect();
+
+    let mut repaired = shown(repaired);
+    repaired.retain(|path| !edited.cover(path));
+    Drift { repaired, unrepaired: shown(unrepaired) }
+}
+
+/// Cuts a path where it leaves the new inputs or enters a string, so that it holds no nested key of a response.
+fn part_in_inputs(mut path: Path, documents: &Documents) -> Path {
+    while path.0.len() > 1 && path.find(&documents.new).is_none() {
+        path.0.pop();
+    }
+    path
+}
+
+/// Whether the rules make a difference equal or ignore it, or the live object cancels it.
+pub fn is_settled(classification: Classification) -> bool {
+    matches!(classification, Classification::Same(SettledBy::Rule) | Classification::Ignored(_))
+}
+
+/// Whether an entry's action needs no settled difference to explain it.
+pub fn is_explained(sites: &DecidedSites, drift: &Drift, plan_metadata: &PlanMetadata) -> bool {
+    let has = |test: fn(SiteDecision) -> bool| sites.decisions.iter().copied().any(test);
+    match plan_metadata.stated {
+        Some(Action::Replace) => !plan_metadata.replace_paths.is_empty() || has(SiteDecision::forces_replace),
+        Some(Action::Update) => !drift.repaired.is_empty() || has(SiteDecision::has_effect),
+        _ => true,
+    }
+}
+
+/// Turns the settled differences into unlisted ones, except those that `replaces` names. Returns whether it hid all.
+pub fn hide_settled(sites: &mut DecidedSites, plan_metadata: &PlanMetadata) -> bool {
+    let DecidedSites { differences: Differences { paths, pairs, all, .. }, decisions, .. } = sites;
+    let mut are_all_hidden = true;
+    for (decision, difference) in decisions.iter_mut().zip(all) {
+        if !is_settled(decision.classification) {
+            continue;
+        }
+
+        if plan_metadata.replace_paths.meet(&paths.positional(pairs, difference.site.path)) {
+            are_all_hidden = false;
+        } else if decision.classification.is_same() {
+            decision.classification = Classification::Unchanged;
+        } else {
+            decision.classification = Classification::Computed;
+        }
+    }
+    are_all_hidden
+}
