@@ -2,14 +2,14 @@
 
 import { diff } from "whyreplace/diff";
 import { replacer, rules } from "./rules.mjs";
-import { printPlan } from "./world.mjs";
+import { LAST_INPUTS, printPlan } from "./world.mjs";
 
 function decide(resource, actual) {
   if (!actual) return { action: "create", changes: [] };
   if (!resource) return { action: "delete", changes: [] };
 
-  const options = { type: resource.type, rules, replacer, oldIs: "state" };
-  const { action, changedKeys, replaces } = diff(actual, resource, options);
+  const options = { type: resource.type, rules, replacer, live: actual };
+  const { action, changedKeys, replaces } = diff(LAST_INPUTS[resource.id], resource, options);
   const changes = changedKeys.map((property) => ({
     property,
     oldValue: actual[property],

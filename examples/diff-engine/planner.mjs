@@ -6,7 +6,7 @@ import { replacer, rules } from "./rules.mjs";
 
 /** @typedef {import("whyreplace").PlanEntry} PlanEntry */
 /** @typedef {{ type: string, id: string } & Record<string, unknown>} Resource A property may refer to another resource. */
-/** @typedef {{ type: string, properties: object }} Deployed */
+/** @typedef {{ type: string, inputs: object, live: object }} Deployed The last inputs, and the API's response now. */
 
 const STATEFUL_TYPES = ["Database"];
 
@@ -22,41 +22,40 @@ export function plan(desired, deployed) {
   /** @type {Map<string, PlanEntry>} */
   const entries = new Map();
   for (const resource of inDependencyOrder(desired)) {
-    entries.set(resource.id, planResource(resource, deployed.get(resource.id)?.properties, entries));
+    entries.set(resource.id, planResource(resource, deployed.get(resource.id), entries));
   }
 
-  for (const [address, { type, properties }] of deployed) {
+  for (const [address, { type, inputs }] of deployed) {
     if (entries.has(address)) continue;
     const stateful = STATEFUL_TYPES.includes(type);
     const retain = RETAINED_TYPES.includes(type);
-    entries.set(address, { address, type, action: "delete", stateful, retain, old: properties });
+    entries.set(address, { address, type, action: "delete", stateful, retain, old: inputs });
   }
   return [...entries.values()];
 }
 
 /**
  * @param {Resource} resource
- * @param {object | undefined} old
+ * @param {Deployed | undefined} deployed
  * @param {ReadonlyMap<string, PlanEntry>} planned The entries so far, which include its dependencies.
  * @returns {PlanEntry}
  */
-function planResource(resource, old, planned) {
+function planResource(resource, deployed, planned) {
   const { type, id, ...properties } = resource;
   const resolved = Object.entries(properties).map(([name, value]) => [name, resolve(value, planned)]);
   const now = Object.fromEntries(resolved);
 
-  const decision = old && diff(old, now, { type, rules, replacer, oldIs: "state" });
+  const decision = deployed && diff(deployed.inputs, now, { type, rules, replacer, live: deployed.live });
   return {
     address: id,
     type,
     action: decision?.action ?? "create",
-    replaces: decision?.replaces ?? [],
     stateful: STATEFUL_TYPES.includes(type),
     retain: RETAINED_TYPES.includes(type),
     dependsOn: dependenciesOf(resource).map((dependency) => dependency.id),
-    oldIs: "state",
-    old,
+    old: deployed?.inputs,
     new: now,
+    live: deployed?.live,
   };
 }
 

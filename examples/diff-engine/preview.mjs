@@ -7,7 +7,7 @@ import { toHtml } from "whyreplace/html";
 import { facts } from "whyreplace/provider-facts";
 import { plan } from "./planner.mjs";
 import { rules } from "./rules.mjs";
-import { ACTUAL, DEPLOYED_TYPES, DESIRED, Redacted } from "./world.mjs";
+import { ACTUAL, DEPLOYED_TYPES, DESIRED, LAST_INPUTS, Redacted } from "./world.mjs";
 
 /**
  * A report shows values, so each password is marked as a secret when it is unwrapped.
@@ -18,7 +18,10 @@ const replacer = (_key, value) => (value instanceof Redacted ? secret(value.reve
 // The edit under review: the network gets another address range.
 const desired = DESIRED.map((each) => (each.type === "Vpc" ? { ...each, cidr: "10.1.0.0/16" } : each));
 const deployed = new Map(
-  Object.entries(DEPLOYED_TYPES).map(([id, type]) => [id, { type, properties: Reflect.get(ACTUAL, id) }]),
+  Object.entries(DEPLOYED_TYPES).map(([id, type]) => [
+    id,
+    { type, inputs: Reflect.get(LAST_INPUTS, id), live: Reflect.get(ACTUAL, id) },
+  ]),
 );
 
 const report = review(plan(desired, deployed), { rules, replacer, facts });

@@ -5,7 +5,7 @@ import { Redacted } from "./world.mjs";
 
 export const rules = {
   "*": { type: "ignore", id: "ignore" },
-  Vpc: { cidr: "immutable", distributeAcrossAzs: "integer" },
+  Vpc: { cidr: "immutable" },
   Vm: {
     instanceType: "immutable",
     network: ["ref", "immutable"],
@@ -15,8 +15,6 @@ export const rules = {
   Database: {
     version: ["version-prefix", "immutable"],
     vpc: ["ref", "immutable"],
-    backup: "allow-extra",
-    "backup.days": "integer",
   },
   Role: { name: "immutable" },
 };

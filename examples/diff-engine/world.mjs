@@ -14,7 +14,14 @@ export class Redacted {
   }
 }
 
-const main = { type: "Vpc", id: "vpc-1", name: "main", cidr: "10.0.0.0/16", distributeAcrossAzs: 2 };
+const main = {
+  type: "Vpc",
+  id: "vpc-1",
+  name: "main",
+  cidr: "10.0.0.0/16",
+  distributeAcrossAzs: 2,
+  flowLogs: true,
+};
 const web = { type: "SecurityGroup", id: "sg-web", name: "web" };
 const ssh = { type: "SecurityGroup", id: "sg-ssh", name: "ssh" };
 
@@ -44,13 +51,27 @@ export const DESIRED = [
 
 /** API responses, with numeric strings, references as IDs, reordered lists and server-side defaults. */
 export const ACTUAL = {
-  "vpc-1": { name: "main", cidr: "10.0.0.0/16", distributeAcrossAzs: "2", dns: true },
+  "vpc-1": { name: "main", cidr: "10.0.0.0/16", distributeAcrossAzs: "2", flowLogs: false, dns: true },
   "vm-1": { name: "shop", instanceType: "small", network: "vpc-1", securityGroups: ["sg-ssh", "sg-web"] },
   "db-1": {
     name: "orders",
     version: "16.3",
     vpc: "vpc-1",
     backup: { days: "7", encrypted: true },
+    password: new Redacted("old-password"),
+  },
+  "lb-1": { name: "old", vpc: "vpc-1" },
+};
+
+/** The inputs of the last successful run, which the tool stores. */
+export const LAST_INPUTS = {
+  "vpc-1": { name: "main", cidr: "10.0.0.0/16", distributeAcrossAzs: 2, flowLogs: true },
+  "vm-1": { name: "shop", instanceType: "small", network: "vpc-1", securityGroups: ["sg-web", "sg-ssh"] },
+  "db-1": {
+    name: "orders",
+    version: "16",
+    vpc: "vpc-1",
+    backup: { days: 7 },
     password: new Redacted("old-password"),
   },
   "lb-1": { name: "old", vpc: "vpc-1" },
