@@ -151,7 +151,7 @@ describe("the frame", () => {
       shareBase: site.url,
     };
     await post(page, { whyreplace: 1, kind: "show", inputs: { ...pair, ...settings } });
-    await expect.poll(() => frame.locator(".verdict h2").innerText()).toBe("No changes");
+    await expect.poll(() => frame.locator(".basis").innerText()).toContain("applies the rules");
     expect(await frame.locator(".toolbar").count()).toBe(0);
 
     await post(page, {
