@@ -150,6 +150,9 @@ function extractions(isUsed) {
 
 /** A member that is named after the index would be replaced if its instance moved. */
 const PINNED = `${MEMBERS["an unused password"]}${database("logs", "var.key")}`;
+/** @type {(edited: string) => string} The service `edited` gets another engine, which replaces its database. */
+const withEngine = (edited) => `${password("db")}resource "terraform_data" "database" {
+  triggers_replace = { name = var.name, engine = var.name == "${edited}" ? "mysql" : "postgres" }\n}\n`;
 const ROTATED = MEMBERS["a used password"];
 
 /** @type {Scenario[]} */
@@ -161,6 +164,30 @@ export const SCENARIOS = [
     before: counted(PINNED, SERVICES),
     after: counted(PINNED, SHORTER),
     destroys: null,
+  },
+  {
+    name: "a removal, and an edit of a service that shifts",
+    before: counted(withEngine(""), SERVICES),
+    after: counted(withEngine("catalog"), SHORTER),
+    destroys: null,
+  },
+  {
+    name: "an insertion, and an edit of a service that shifts",
+    before: counted(withEngine(""), SHORTER),
+    after: counted(withEngine("catalog"), SERVICES),
+    destroys: null,
+  },
+  {
+    name: "a removal, and an edit of a service that stays",
+    before: counted(withEngine(""), SERVICES),
+    after: counted(withEngine("auth"), SHORTER),
+    destroys: 3,
+  },
+  {
+    name: "two removals",
+    before: counted(MEMBERS["a used password"], SERVICES),
+    after: counted(MEMBERS["a used password"], ["billing", "search"]),
+    destroys: 4,
   },
   {
     name: "a rotation by key",

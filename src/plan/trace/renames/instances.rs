@@ -24,8 +24,10 @@ use super::objects::{
 use super::simulation::SlotComparisons;
 use crate::model::{ATTRIBUTES, ConfigSyntax, address_of, address_parts};
 use crate::plan::trace::id::ChangeId;
+use crate::plan::trace::values::known::Values;
 use crate::providers::facts::Forcing;
 use crate::schema::{Action, AddressMove, Grade, MoveDoubt};
+use json_diff::sort::Gather;
 use std::collections::BTreeSet;
 
 /// The most values of an instance that are searched for in each difference.
@@ -98,7 +100,7 @@ impl<'o> InstanceMatcher<'_, 'o> {
     /// The shifts of one list depend on each other, so if one instance has no single destination, none moves.
     fn shift_instances(&mut self, proposers: &[ChangeId]) {
         let (agreements, unplaced) = self.agreements(proposers);
-        if !unplaced.is_empty() || has_rivals(&agreements) {
+        if !unplaced.is_empty() || has_rivals(&agreements) || self.misses_element(proposers, &agreements) {
             for object in proposers {
                 self.matching.remove(*object);
             }
@@ -125,6 +127,25 @@ impl<'o> InstanceMatcher<'_, 'o> {
                 }
             }
         }
+    }
+
+    /// Whether a value leaves an instance that does not move, and arrives at one that receives none. That element shifts too, but
+    /// is also edited, so the other moves would displace it or leave it behind.
+    fn misses_element(&self, proposers: &[ChangeId], agreements: &[Agreement]) -> bool {
+        let members = || agreements.iter().flat_map(|agreement| &agreement.members);
+        let moved: BTreeSet<ChangeId> = members().map(|member| member.object.index).gather();
+        let filled: BTreeSet<ChangeId> = members().filter_map(|member| Some(member.slot?.index)).gather();
+        let resources: BTreeSet<ChangeId> =
+            proposers.iter().filter_map(|object| self.objects.instances(*object).next()).gather();
+
+        resources.into_iter().any(|resource| {
+            let instances = || self.objects.instances(resource).filter_map(|each| self.objects.get(each));
+            let left = instances().filter(|each| !moved.contains(&each.index));
+            let lost: BTreeSet<String> = left.flat_map(|each| words_only_in(&each.old, &each.new)).gather();
+
+            let unfilled = instances().filter(|each| !filled.contains(&each.index));
+            unfilled.flat_map(|each| words_only_in(&each.new, &each.old)).any(|word| lost.contains(&word))
+        })
     }
 
     /// Pairs all members of each instance that gets another key. `sets` then widens those pairs to one block.
@@ -311,6 +332,18 @@ pub fn instance_move(object: &Object, slot: &Object) -> Option<AddressMove> {
 
     let has_same_names = old.iter().zip(&new).skip(length).all(|(old, new)| old.name == new.name);
     has_same_names.then(|| AddressMove { from: address_of(&old[..length]), to: address_of(&new[..length]) })
+}
+
+/// The strings of one side of a change that the other lacks, without numbers and common settings.
+fn words_only_in(side: &Values, other: &Values) -> Vec<String> {
+    let is_word =
+        |text: &&String| text.contains(char::is_alphabetic) && !ATTRIBUTES.common_values.contains(text);
+    side.iter()
+        .flat_map(|(_, value)| &value.texts)
+        .filter(is_word)
+        .filter(|text| !other.has(text))
+        .cloned()
+        .collect()
 }
 
 /// Whether two moves have the same old or new instance.
