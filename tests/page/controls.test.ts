@@ -87,7 +87,7 @@ test.each(Object.entries(CONTROLS).map(([name, use], seed) => ({ name, use, seed
 async function generated(): Promise<string[]> {
   const texts = [];
   for (const kind of ["typescript", "python", "rules"]) {
-    await shown.openModule(kind);
+    await shown.openExport(kind);
     texts.push(await shown.exportedText(), ...(await page.locator("#export .result").allInnerTexts()));
     await page.keyboard.press("Escape");
   }

@@ -364,7 +364,7 @@ test.each(["typescript", "python"])("the preview of %s is highlighted, and keeps
     JSON.stringify({ "*": { other: "immutable" } }),
     null,
   );
-  await shown.openModule(kind);
+  await shown.openExport(kind);
 
   const tokens = (name: string) => shown.page.locator(`.preview [data-token=${name}]`).allTextContents();
   await expect.poll(() => tokens("string")).toContain(JSON.stringify(key));

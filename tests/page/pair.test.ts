@@ -65,7 +65,6 @@ describe("the core job", () => {
     await pastePair(OLD, NEW);
     await shown.after(() => normalize("cleanup_policy").click());
     await button("Generate diff()").click();
-    await shown.page.locator("#module").check();
     await shown.page.getByRole("tab", { name: "Python" }).click();
     await button("Copy").click();
     await expect.poll(clipboard).toMatch(/^#.*def /s);

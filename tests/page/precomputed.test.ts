@@ -116,7 +116,7 @@ describe("the page, before the module has loaded,", () => {
 
   test("accepts a request to export", async () => {
     const { shown, page, release } = await open();
-    const opened = shown.openModule("typescript");
+    const opened = shown.openExport("typescript");
     await page.locator(".progress").waitFor();
     release();
     await opened;

@@ -41,7 +41,7 @@ async function pastePair(old: object, now: object) {
 }
 
 async function exported(kind: string) {
-  await shown.openModule(kind);
+  await shown.openExport(kind);
   const text = await shown.exportedText();
   await page.keyboard.press("Escape");
   return text;

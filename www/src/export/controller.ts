@@ -6,7 +6,7 @@ import type { RichText } from "#package/view/types.js";
 import { Canceled } from "../engine/client.js";
 import type { ExportKind } from "../engine/session.js";
 import { isRewrittenAsJson, REWRITTEN_AS_JSON } from "../report/corrected.js";
-import type { ExportedFunction, ExportedText } from "../report/types.js";
+import type { ExportedText } from "../report/types.js";
 import { copy } from "../ui/clipboard.js";
 import type { Context } from "../ui/context.js";
 
@@ -34,24 +34,17 @@ export interface Dialog {
   withSuggestions: boolean;
   /** Undefined while it is being generated; null if there is no result. */
   preview?: ExportedText | null;
+  /** Why there is no result, such as rules that the generator refuses. */
+  failure?: string | undefined;
   /** Whether it is generated from New as it was before a remedy was tried. */
   isFromUntried: boolean;
   /** Only for code. */
   forecast?: Forecast | undefined;
-  /** Whether the user has chosen the whole module over the short function. */
-  wantsModule: boolean;
   status?: string | undefined;
 }
 
 export const isCode = (kind: ExportKind): kind is "typescript" | "python" =>
   kind === "typescript" || kind === "python";
-
-/** The short function, if there is one and the dialog shows it. */
-export const shownFunction = ({ preview, wantsModule }: Dialog): ExportedFunction | undefined =>
-  wantsModule ? undefined : preview?.shortFunction;
-
-/** The text that the dialog shows, copies and downloads. */
-export const shownText = (dialog: Dialog): Dialog["preview"] => shownFunction(dialog) ?? dialog.preview;
 
 export class ExportController {
   /** Set while the dialog is open. */
@@ -91,14 +84,16 @@ export class ExportController {
       kind,
       withSuggestions,
       isFromUntried: withSuggestions && this.#newFor(kind) !== undefined,
-      wantsModule: this.dialog?.wantsModule ?? false,
     };
     this.dialog = dialog;
     const element = await navigation.find<HTMLDialogElement>("#export");
     if (element?.open === false) element.showModal();
     if (isNewKind) await navigation.to(`#tab-${kind}`);
 
-    const preview = await this.#generate(kind, withSuggestions).catch(() => null);
+    const preview = await this.#generate(kind, withSuggestions).catch((error: Error) => {
+      if (!(error instanceof Canceled)) dialog.failure = error.message;
+      return null;
+    });
     if (preview !== null && isCode(kind)) {
       dialog.forecast = await analysis
         .query("forecast", withSuggestions, this.#newFor(kind))
@@ -106,15 +101,6 @@ export class ExportController {
     }
     dialog.preview = preview;
     host.requestUpdate();
-  }
-
-  chooseModule(wantsModule: boolean): void {
-    if (this.dialog === undefined) return;
-
-    this.dialog.wantsModule = wantsModule;
-    // Clear the status, because "Copied" would refer to the text that is no longer shown.
-    this.dialog.status = undefined;
-    this.context.host.requestUpdate();
   }
 
   /** Leaves the dialog for the question about the keys that only Old has. */
@@ -131,8 +117,7 @@ export class ExportController {
 
   async copy(kind: ExportKind): Promise<void> {
     const { dialog, context } = this;
-    const shown = dialog && shownText(dialog);
-    const blob = Promise.resolve(shown ?? this.#generate(kind, false)).then(({ blob }) => blob);
+    const blob = Promise.resolve(dialog?.preview ?? this.#generate(kind, false)).then(({ blob }) => blob);
     const status = await copy(context, blob, `Copied: ${EXPORTS[kind].name}`).catch(() => NOTHING_TO_COPY);
     // If the dialog is open, show the status in it, because it would cover a toast.
     if (dialog) dialog.status = status;
