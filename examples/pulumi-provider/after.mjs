@@ -4,7 +4,7 @@ import { callApi, common } from "./topics.mjs";
 
 const rules = {
   "*": {
-    name: "immutable",
+    name: ["immutable", "unique"],
     cleanup_policy: ["case-insensitive", "immutable"],
     partitions: ["integer", "increase-only"],
     retention_ms: "integer",
@@ -16,8 +16,7 @@ async function diffTopic(olds, news) {
   // Pulumi serializes dynamic providers, so import the package inside the function.
   const { diff } = await import("whyreplace/diff");
 
-  // "state" ignores only top-level outputs, which is enough because every input here is a scalar. For nested
-  // inputs, follow "Using the package" in docs/providers.md, or a default inside one can force replacement.
+  // "state" suits only scalar inputs that the service never changes. Otherwise, follow docs/providers.md.
   return diff(olds, news, { rules, oldIs: "state" });
 }
 
@@ -30,13 +29,7 @@ async function checkOutputs(olds, { __provider, ...inputs }, updateOutputs) {
 
 export const provider = {
   ...common,
-  async diff(_id, olds, news) {
-    const result = await diffTopic(olds, news);
-
-    // Topic names must be unique, so a replacement that keeps the name deletes the topic and its data first.
-    const keepsName = news.name !== undefined && !result.changedKeys.includes("name");
-    return { ...result, deleteBeforeReplace: keepsName };
-  },
+  diff: (_id, olds, news) => diffTopic(olds, news),
   async update(id, olds, news) {
     // Compare with the live topic so that a repeated update is idempotent.
     const live = await callApi("GET", `/${id}`);

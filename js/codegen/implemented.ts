@@ -24,7 +24,7 @@ function rulesBelow(node: RuleNode, path: string, keepsInputs: boolean): PathKey
   }
 
   const own = rulesOf(node).map((keywords): PathKeywords => [path || "*", keywords]);
-  const isOpaque = node.equality.some(isOneOf("one-or-many", "keys-case-insensitive", "json"));
+  const isOpaque = node.equality.some(isOneOf("json"));
   const below = childrenOf(node).flatMap(([segment, child]) =>
     rulesBelow(child, path + segment, keepsInputs && !isOpaque),
   );
@@ -66,19 +66,11 @@ export function childrenOf({
   return children;
 }
 
-/** Whether a path leads into a value that `outputs()` stores whole because of a rule. */
-export function isInWholeValue(node: RuleNode | null, [step, ...rest]: readonly PathStep[]): boolean {
-  if (node === null || step === undefined) return false;
-  if (node.equality.some(isOneOf("keys-case-insensitive"))) return true;
+/** Whether a path leads through a node at which generated code may throw instead of replacing. */
+export function isInexactAt(node: RuleNode | null, [step, ...rest]: readonly PathStep[]): boolean {
+  if (node === null || node.isInexact || step === undefined) return node?.isInexact ?? false;
 
-  if (node.equality.some(isOneOf("one-or-many"))) {
-    // A path has no index only if both documents have a single object, whose inputs the state names.
-    if (typeof step !== "string") return true;
-    const element = node.single ?? (node.keys.size > 0 || node.others ? null : node.each);
-    if (element !== null) return isInWholeValue(element, [step, ...rest]);
-  }
-
-  if (typeof step === "string") return isInWholeValue(node.keys.get(step) ?? node.others, rest);
+  if (typeof step === "string") return isInexactAt(node.keys.get(step) ?? node.others, rest);
   const atIndex = typeof step === "number" ? node.at.get(step) : undefined;
-  return isInWholeValue(atIndex ?? node.each, rest);
+  return isInexactAt(atIndex ?? node.each, rest);
 }

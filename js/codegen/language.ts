@@ -8,6 +8,8 @@ interface MainTemplates {
   diff: string;
   /** The other exported functions. */
   functions: readonly string[];
+  /** The helpers that only this kind of module can use. */
+  helpers: readonly string[];
 }
 
 /** Definitions are templates; see template.ts. */
@@ -21,7 +23,6 @@ export interface Language {
   flat: MainTemplates;
   tree: MainTemplates;
   /** Types, constants and functions that are emitted only if they are used. */
-  treeHelpers: readonly string[];
   helpers: readonly string[];
   test: string;
   /** The import of each name that may be needed. */
@@ -32,7 +33,7 @@ export interface Language {
   secretOutputs: string;
   /** The code for two fields of the result. */
   stables: Readonly<Record<"some" | "none", string>>;
-  deletesFirst: Readonly<Record<"unique" | "always" | "never", string>>;
+  deletesFirst: Readonly<Record<"byRule" | "always" | "never", string>>;
   comment: string;
   indent: string;
   /** The separator between functions. */
@@ -84,10 +85,4 @@ const STRING_OR_COMMENT = /\/\*\*.*?\*\/|""".*?"""|"(?:[^"\\\n]|\\.)*"|(?:^| )(?
 export function namesIn({ label }: Language, source: string): Set<string> {
   const code = source.replace(STRING_OR_COMMENT, "");
   return new Set(code.match(new RegExp(String.raw`(?<![^.]\.)\b\w+\b(?!\??${label})`, "g")));
-}
-
-/** Prefixes some identifiers in source code. Comments and strings stay as they are. */
-export function withPrefix(prefix: string, names: readonly string[], source: string): string {
-  const token = new RegExp(String.raw`${STRING_OR_COMMENT.source}|\w+`, "gm");
-  return source.replace(token, (text) => (names.includes(text) ? prefix + text : text));
 }

@@ -15,14 +15,16 @@ import { TYPESCRIPT } from "./typescript/index.js";
  * lists those that still differ. The module requires Python 3.9, and only `diff` requires Pulumi.
  *
  * The comparison's resource type selects the rules, its options, wrappers and provider facts apply, and its
- * non-sensitive differences become a test. The header lists unsupported rules, which never hide a change.
+ * non-sensitive differences become a test. The header lists unsupported rules. They never hide a change, and
+ * `diff` throws if a replacement would rest only on them.
  *
  * ```js
  * const topic = compare('{"retention_ms": "604800000"}', '{"retention_ms": 604800000}');
  * toPython(toRules(topic, topic.findings), topic);
  * ```
  *
- * @throws TypeError if the rules are invalid, or cover several types and no comparison is given.
+ * @throws RuleError for rules that `diff` refuses.
+ * @throws TypeError if the rules cover several types and no comparison is given.
  */
 export function toPython(rules: RuleSet | string | Uint8Array, comparison?: Comparison): string {
   return normalizerIn(PYTHON, materialOf(rules, comparison));

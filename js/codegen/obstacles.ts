@@ -15,7 +15,9 @@ export interface Surroundings {
 export const isOrder = isOneOf("set", "keyed");
 export const isIgnore = isOneOf("ignore", "ignore-local");
 export const isExtraKeys = isOneOf("allow-extra", "ignore-keys");
+export const isSize = isOneOf("quantity", "byte-size", "size-unit");
 export const isRelation = ({ kind, name }: Term) => kind === "relation" && name !== "null-is-missing";
+const isOfEmpties = isOneOf("empty-is-missing", "default-block");
 
 /** The combinations of keywords that generated code cannot evaluate. It lists such a rule as omitted. */
 const OBSTACLES: readonly ((terms: readonly Term[], at: Surroundings) => boolean)[] = [
@@ -24,6 +26,8 @@ const OBSTACLES: readonly ((terms: readonly Term[], at: Surroundings) => boolean
   // `optional` with a keyword that ignores values or extra keys:
   // it stops the inheritance that they depend on.
   (terms) => terms.some(isOneOf("optional")) && terms.some((term) => isExtraKeys(term) || isIgnore(term)),
+  // An argument of `optional` or `backend-default` after a normalizer that needs both values.
+  (terms) => terms.some(({ earlier = [] }) => earlier.some((term) => isRelation(term) && !isOfEmpties(term))),
   // `one-or-many` with a scalar normalizer, which would not reach a value that has been wrapped in a list.
   (terms) =>
     terms.some(isOneOf("one-or-many")) &&

@@ -12,6 +12,8 @@ export interface Term extends Pick<WordDescription, "name" | "kind"> {
   arguments: readonly unknown[];
   /** The keyword's source text. */
   written: string;
+  /** Only for a scope keyword: the normalizers before it in its rule, which its arguments pass through. */
+  earlier?: readonly Term[];
 }
 
 /** A path pattern and its keywords. */
@@ -30,8 +32,13 @@ export const isOneOf =
 export const patternRule = ({ words, ...rule }: WrittenRule): PatternRule => ({
   ...rule,
   // Drop `secret`, which only affects display and needs no generated code.
-  terms: withFilledEmpties(words.map(termOf).filter(({ name }) => name !== "secret")),
+  terms: withFilledEmpties(words.map(termOf).filter(({ name }) => name !== "secret")).map(withEarlier),
 });
+
+function withEarlier(term: Term, index: number, terms: readonly Term[]): Term {
+  if (!isOneOf("optional", "backend-default")(term) || term.arguments.length === 0) return term;
+  return { ...term, earlier: terms.slice(0, index).filter(({ family }) => family === "equality") };
+}
 
 export const optionTerm = (name: "ignoreChanges" | "replaceOnChanges"): Term => ({
   name,

@@ -1,6 +1,6 @@
 // Random rules, options and document pairs for one made-up resource type.
 
-import type { Options } from "whyreplace";
+import { defineRules, type Options, RuleError } from "whyreplace";
 import { seeded, type Trial, UNKNOWN } from "./normalizers.js";
 
 /** The values that one path may have, and the normalizers that suit them. */
@@ -59,7 +59,7 @@ const COSTS = words(
   "decrease-only",
   "changes-id",
 );
-const FLAGS = words("unique", "stable", "unique stable");
+const FLAGS = words("unique", "stable", "unique stable", "delete-first");
 const SCOPES = words(
   ...["computed", "computed", "ignore", "write-only", "backend-default", 'backend-default("a",1)'],
   ...["allow-extra", 'ignore-keys("aws:*")', "ignore-remote"],
@@ -160,4 +160,18 @@ export function randomResource(seed: number, pairCount: number): RandomResource 
     return { old: sideOf(base, pick([0, 1])), now: sideOf(base, pick([1, 2, 3])) };
   });
   return { rules: Object.fromEntries(rules), options, pairs };
+}
+
+/** Drops each rule that would make the generators refuse the ones before it. */
+export function withAcceptedRules(resource: RandomResource): RandomResource {
+  const rules: RandomResource["rules"] = {};
+  for (const [path, rule] of Object.entries(resource.rules)) {
+    try {
+      defineRules({ "*": { ...rules, [path]: rule } } as never);
+      rules[path] = rule;
+    } catch (error) {
+      if (!(error instanceof RuleError)) throw error;
+    }
+  }
+  return { ...resource, rules };
 }

@@ -40,7 +40,32 @@ def grows(old: Any, new: Any) -> bool:
         return is_same(old, new)
     if not re.fullmatch(NUMBER, str(old)):
         return old is MISSING
-    return decimal.Decimal(str(old)) <= decimal.Decimal(str(new))`,
+    return not lacks_order(old, new) and decimal.Decimal(str(old)) <= decimal.Decimal(str(new))`,
+  `
+def lacks_order(old: Any, new: Any) -> bool:
+    """Check for a change without a clear direction, such as from "14.9" to "14.10"."""
+    if isinstance(old, list) and isinstance(new, list):
+        return any(map(lacks_order, old, new))
+    if isinstance(old, dict) and isinstance(new, dict):
+        return any(lacks_order(old.get(key), new[key]) for key in new)
+    sides = (old, new)
+    are_scalars = all(isinstance(side, (str, int, float)) for side in sides)
+    if not are_scalars or any(map(is_unknown, sides)) or is_same(old, new):
+        return False
+    if not all(re.fullmatch(NUMBER, str(side)) for side in sides):
+        return True
+
+    if not all(isinstance(side, str) and re.fullmatch("[0-9]+[.][0-9]+", side) for side in sides):
+        return False
+    before, after = ([int(part) for part in side.split(".")] for side in sides)
+    return (before < after, before > after) != (float(old) < float(new), float(old) > float(new))`,
+  `
+def respelled(props: dict[str, Any], keys: list[str]) -> dict[str, Any]:
+    """Give the keys the spelling of others, unless several differ only in letter case."""
+    own, wanted = ([folded(key) for key in side] for side in (props, keys))
+    pairs = zip(wanted, keys)
+    spelling = {one: key for one, key in pairs if own.count(one) == wanted.count(one) == 1}
+    return {spelling.get(one, key): props[key] for one, key in zip(own, props)}`,
   `
 def is_unknown(value: Any) -> bool:
     return UNKNOWN in value if isinstance(value, str) else type(value).__name__ == "Unknown"`,

@@ -37,7 +37,34 @@ function grows(old: unknown, now: unknown): boolean {
   }
   const amount = (value: unknown) =>
     typeof value !== "object" && isNumeric(String(value)) ? Number(value) : NaN;
-  return amount(now) >= (old === undefined ? -Infinity : amount(old));
+  return !lacksOrder(old, now) && amount(now) >= (old === undefined ? -Infinity : amount(old));
+}`,
+  `
+/** Check for a change without a clear direction, such as from "14.9" to "14.10". */
+function lacksOrder(old: unknown, now: unknown): boolean {
+  if (isContainer(old) && isContainer(now)) {
+    return Object.keys(now).some((key) => lacksOrder(member(old, key), member(now, key)));
+  }
+  const isScalar = (side: unknown) => !isNull(side) && !isContainer(side) && !isUnknown(side);
+  if (old === now || !isScalar(old) || !isScalar(now)) return false;
+  if (!isNumeric(String(old)) || !isNumeric(String(now))) return true;
+
+  const partsIn = (side: unknown) =>
+    typeof side === "string" ? /^([0-9]+)[.]([0-9]+)$/.exec(side) : null;
+  const [before, after] = [partsIn(old), partsIn(now)];
+  if (before === null || after === null || before[1] !== after[1]) return false;
+  return Math.sign(Number(after[2]) - Number(before[2])) !== Math.sign(Number(now) - Number(old));
+}`,
+  `
+/** Give the keys the spelling of others, unless several differ only in letter case. */
+function respelled(props: Props, keys: string[]): Props {
+  const [own, wanted] = [Object.keys(props).map(folded), keys.map(folded)];
+  const isAlone = (key: string, all: string[]) => all.indexOf(key) === all.lastIndexOf(key);
+  const spellingOf = (key: string) =>
+    isAlone(key, own) && isAlone(key, wanted) ? keys[wanted.indexOf(key)] : undefined;
+  return Object.fromEntries(
+    Object.entries(props).map(([key, value]) => [spellingOf(folded(key)) ?? key, value]),
+  );
 }`,
   `
 /** Check for Pulumi's placeholder during a preview. */

@@ -90,6 +90,7 @@ function writeOnly(old: unknown): boolean {
   "backend-default(…)": `
 /** Ignore a default that the cloud API sets: one of these values, or any if there are none. */
 function backendDefault(...values: unknown[]): Relation {
-  return (old, now) => now === undefined && (values.length === 0 || values.includes(old));
+  const isDefault = (old: unknown) => values.some((each) => isSame(old, each));
+  return (old, now) => now === undefined && (values.length === 0 || isDefault(old));
 }`,
 };

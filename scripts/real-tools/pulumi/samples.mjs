@@ -15,3 +15,13 @@ export function sample(file, text) {
   if (found === undefined) throw new Error(`${file} has no sample with "${text}".`);
   return found;
 }
+
+/**
+ * Replaces the rules of a sample, from the one for `name` to the end of their object.
+ * @type {(source: string, rules: object) => string}
+ */
+export function withRules(source, rules) {
+  const own = /^ +name: .*"immutable".*\n(?: +\w+: .*,\n)*/m;
+  if (!own.test(source)) throw new Error("The sample has no rule for `name`.");
+  return source.replace(own, `${JSON.stringify(rules).slice(1, -1)}\n`);
+}

@@ -119,7 +119,7 @@ const CASES: Case[] = [
       [{ zone: null }, { zone: "x" }, "replace"],
       [{ tier: "x" }, { tier: "" }, "same"],
       [{ tier: "y" }, { tier: "" }, "update"],
-      [{ pin: null }, { pin: "x" }, "same"],
+      [{ pin: null }, { pin: "x" }, "update"],
       [{ pin: "x" }, { pin: null }, "update"],
       [{ list: [1] }, { list: [] }, "update"],
       [{ items: [1] }, { items: [null] }, "update"],
@@ -202,7 +202,8 @@ const CASES: Case[] = [
       "a[*]": "case-insensitive",
       size: "one-or-many",
       "size[*]": ["quantity", "increase-only"],
-      version: ["one-or-many", "version-prefix", "increase-only"],
+      version: "one-or-many",
+      "version[*]": ["version-prefix", "increase-only"],
     },
     pairs: [
       [{ a: "x" }, { a: "X" }, "same"],
@@ -281,7 +282,8 @@ const CASES: Case[] = [
       [{ a: { tier: 1 } }, { a: null }, "update"],
       [{ a: { tier: 2 } }, {}, "replace"],
       [{ a: { tier: 1 } }, { a: UNKNOWN }, "replace"],
-      [{ tags: { sys: 1 } }, {}, "update"],
+      [{ tags: { sys: 1 } }, {}, "same"],
+      [{ tags: { sys: 1 } }, { tags: null }, "update"],
       [{ tags: { own: 1 } }, {}, "replace"],
     ],
     lives: [
@@ -370,6 +372,53 @@ const CASES: Case[] = [
       [applied({ disk: { kind: 1 } }, {}), { disk: [] }, "replace"],
       [applied({ ids: "a" }, { ids: "a" }), { ids: [] }, "update"],
     ],
+  },
+  {
+    name: "the arguments of a scope pass through the normalizers before it",
+    rules: {
+      days: ["integer", "optional(7)", "immutable"],
+      wait: ["duration", 'backend-default("1h")', "immutable"],
+      port: ["optional(80)", "integer", "immutable"],
+    },
+    pairs: [
+      [{ days: "7" }, {}, "same"],
+      [{ days: "8" }, {}, "replace"],
+      [{ wait: "60m" }, {}, "same"],
+      [{ wait: "61m" }, {}, "replace"],
+      [{ port: "80" }, {}, "replace"],
+    ],
+  },
+  {
+    name: "an omitted map of ignored keys is no change",
+    rules: {
+      tags: ['ignore-keys("sys*")', "immutable"],
+      labels: ["allow-extra", "immutable"],
+      "spec.tags": ['ignore-keys("sys*")', "immutable"],
+    },
+    pairs: [
+      [{ tags: { sys: 1 } }, {}, "same"],
+      [{ tags: { sys: 1, own: 1 } }, {}, "replace"],
+      [{ tags: {} }, {}, "replace"],
+      [{ labels: { sys: 1 } }, {}, "replace"],
+      [{ spec: { tags: { sys: 1 } } }, {}, "update"],
+    ],
+  },
+  {
+    name: "adding a write-only value to inputs updates",
+    rules: { seed: ["write-only", "immutable"], "auth.pin": "write-only", "keys[*]": "write-only" },
+    pairs: [
+      [{}, { seed: "s" }, "update"],
+      [{ seed: "s" }, { seed: "t" }, "replace"],
+      [{ auth: {} }, { auth: { pin: 1 } }, "update"],
+      [{ keys: [] }, { keys: [1] }, "update"],
+    ],
+    lives: [[applied({}, {}), { seed: "s" }, "replace"]],
+  },
+  {
+    name: "adding a write-only value to a state is no change",
+    rules: { seed: ["write-only", "immutable"] },
+    oldIs: "state",
+    pairs: [[{}, { seed: "s" }, "same"]],
   },
   {
     name: "optional excuses a member of a removed block, but no element",

@@ -18,7 +18,7 @@ import {
   type Trial,
   UNKNOWN,
 } from "../../support/normalizers.js";
-import { randomResource } from "../../support/random-resources.js";
+import { randomResource, withAcceptedRules } from "../../support/random-resources.js";
 import { scaled } from "../../support/sampling.js";
 
 type Pair = Trial["pairs"][number];
@@ -82,7 +82,9 @@ function answeredCase(seed: number): Case {
 
 /** Set `RULE_SETS` for a longer run. */
 const { RULE_SETS = scaled(60) } = process.env;
-const RESOURCES = Array.from({ length: Number(RULE_SETS) }, (_, seed) => randomResource(seed + 1, 25));
+const RESOURCES = Array.from({ length: Number(RULE_SETS) }, (_, seed) =>
+  withAcceptedRules(randomResource(seed + 1, 25)),
+);
 const NESTED = Array.from({ length: 2 * Number(RULE_SETS) }, (_, seed) => nestedPair(seed + 1));
 
 const TOPIC_RULES = { cleanup_policy: ["immutable", "case-insensitive"] };
@@ -184,7 +186,7 @@ const GROUPS = {
 const isEqual = (actual: Diff, expected: Partial<Diff>) =>
   Object.entries(expected).every(([name, value]) => String(actual[name as keyof Diff]) === String(value));
 
-/** A module with unsupported rules may report more than the core, but never less. */
+/** A refusal, or a module with unsupported rules, may report more than the core, but never less. */
 const hidesNothing = (actual: Diff, { changes, replaces = [] }: Partial<Diff>) =>
   (actual.changes || !changes) && replaces.every((name) => actual.replaces.includes(name));
 
@@ -205,7 +207,7 @@ describe.each([
 
   const disagreements = (group: readonly Case[]) =>
     group.flatMap((each) => {
-      const agrees = LEFT.test(sourceOf(each)) ? hidesNothing : isEqual;
+      const isPartial = LEFT.test(sourceOf(each));
       const { rules, options, pairs, expected } = each;
       return (answers[cases.indexOf(each)]?.diffs ?? [])
         .map((actual, index) => ({
@@ -215,7 +217,10 @@ describe.each([
           actual,
           expected: expected[index] ?? {},
         }))
-        .filter(({ actual, expected }) => !agrees(actual, expected))
+        .filter(
+          ({ actual, expected }) =>
+            !(isPartial || actual.isRefused ? hidesNothing : isEqual)(actual, expected),
+        )
         .slice(0, 1)
         .map((found) => JSON.stringify(found));
     });

@@ -187,6 +187,29 @@ const CASES: Case[] = [
     action: "update",
   },
   {
+    name: "a returned key gets the letter case of its input",
+    olds: reread(applied({ headers: { Auth: "a" } }, { Headers: { auth: "a" } }), {
+      HEADERS: { AUTH: "a", ETag: 1 },
+    }),
+    news: { headers: { Auth: "a" } },
+    action: "same",
+    state: { headers: { Auth: "a", ETag: 1 }, _inputKeys: { headers: { Auth: true } } },
+  },
+  {
+    name: "keys that differ only in case from each other keep their spelling",
+    olds: applied({ env: { a: 1, A: 2 } }, { env: { a: 1 } }),
+    news: { env: { a: 1, A: 2 } },
+    action: "same",
+    state: { env: { a: 1, A: 2 }, _inputKeys: { env: { a: true, A: false } } },
+  },
+  {
+    name: "a refresh of an older state keeps its letter case",
+    olds: reread(stored({ headers: { Auth: "a" } }), { headers: { auth: "a" } }),
+    news: { headers: { Auth: "a" } },
+    action: "same",
+    state: { headers: { Auth: "a" } },
+  },
+  {
     name: "wrapped inputs get their state in the same wrapper",
     pasted: [SITE, { zoneId: "z", link: SITE }],
     olds: applied({ zoneId: "z", link: { ...SITE, pin: "81" } }, { id: 7, ...SITE }),

@@ -19,7 +19,7 @@ const rules = {
   "*": {
     // If `diff` did not ignore `__provider`, this rule would replace every topic for a new version.
     "*": "immutable",
-    name: ["immutable", "unique"],
+    name: ["immutable", "delete-first"],
     partitions: ["integer", "increase-only"],
     password: "mutable",
     source: "mutable",

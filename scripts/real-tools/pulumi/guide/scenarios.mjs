@@ -56,7 +56,7 @@ export const COMMON = {
     options: { ignoreChanges: ["partitions"] },
     edit: { partitions: 1 },
     drift: { partitions: 12 },
-    afterRefresh: "replace",
+    afterRefresh: "update",
   },
 };
 

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { root } from "../../../process.mjs";
 import { builtPackage } from "../harness.mjs";
 import { nodeProject, typeScriptProject } from "../node-project.mjs";
-import { sample } from "../samples.mjs";
+import { sample, withRules } from "../samples.mjs";
 import { withService } from "../topic-service.mjs";
 import { NamedTopicService } from "./service.mjs";
 
@@ -27,9 +27,8 @@ const EXAMPLE = join(root, "examples/pulumi-provider");
 const GUIDE = "docs/providers.md";
 const UP = "pulumi up --yes --skip-preview";
 
-const NAME_RULE = 'name: "immutable",';
 const SERVICE_RULES = /** @type {const} */ ({
-  name: ["dns-name", "immutable"],
+  name: ["dns-name", "immutable", "unique"],
   zone: "immutable",
   template: "immutable",
   storage: "immutable",
@@ -96,7 +95,7 @@ async function withExample(harness, url) {
   const project = nodeProject(harness, { TOPICS_URL: url });
   for (const file of ["Pulumi.yaml", "package.json", "topics.mjs"]) project.copy(join(EXAMPLE, file), file);
   project.copy(new URL("index.mjs", import.meta.url), "index.mjs");
-  project.write("after.mjs", withServiceRules(readFileSync(join(EXAMPLE, "after.mjs"), "utf8")));
+  project.write("after.mjs", withRules(readFileSync(join(EXAMPLE, "after.mjs"), "utf8"), SERVICE_RULES));
   return project;
 }
 
@@ -107,14 +106,8 @@ async function withGuide(harness, url) {
   project.copy(new URL("index.ts", import.meta.url), "index.ts");
   project.write("normalize.ts", toTypeScript({ "*": SERVICE_RULES }));
   project.write("provider.ts", sample(GUIDE, "export const provider"));
-  project.write("packaged.ts", withServiceRules(sample(GUIDE, "diff(inputsIn(")));
+  project.write("packaged.ts", withRules(sample(GUIDE, "diff(inputsIn("), SERVICE_RULES));
   return project;
-}
-
-/** @type {(source: string) => string} */
-function withServiceRules(source) {
-  if (!source.includes(NAME_RULE)) throw new Error(`The sample lacks the rule ${NAME_RULE}`);
-  return source.replace(NAME_RULE, `...${JSON.stringify(SERVICE_RULES)},`);
 }
 
 /** @type {(project: Project, scenarios: Scenarios, program: { isEdited: boolean }) => void} */

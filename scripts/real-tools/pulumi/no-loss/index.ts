@@ -8,6 +8,5 @@ import { provider } from "./provider";
 class Topic extends pulumi.dynamic.Resource {}
 
 for (const inputs of JSON.parse(readFileSync("spec.json", "utf8"))) {
-  // The guide says to set this option if a name must be unique.
-  new Topic({ ...provider, diff }, inputs.label, inputs, { deleteBeforeReplace: "name" in inputs });
+  new Topic({ ...provider, diff }, inputs.label, inputs);
 }

@@ -1,0 +1,87 @@
+// TypeScript templates that tell the user's edit from the service's, because only an edit replaces.
+//
+// The service returns "example.com." for the immutable input "Example.com". The state keeps the response, and
+// remembers the value that it displaced:
+//
+//   { name: "example.com.", _earlierValues: secret([["name", "Example.com"]]) }
+//
+// A key replaces only if it would against the state and against each earlier value. Otherwise it updates.
+// An entry without a value stands for a missing key. A refresh appends, because Pulumi does not tell `read`
+// that the user adopted a value. An update starts afresh. A harmless change is remembered too: after a list
+// vanishes and returns with other elements, only the first value shows that the user edited nothing.
+
+export const IS_EDITED = `
+/** Check that an input would force replacement even if the service had not changed it. */
+export function isEdited(olds: object, news: object, name: string): boolean {
+  const names = hasInputKeys(olds) ? { _inputKeys: { [name]: true } } : {};
+  const entries = earlierValues(olds).filter(([key]) => key === name);
+  const states: object[] = entries.map(([, value]) => ({ [name]: value, ...names }));
+  // If the state does not name the inputs inside a value, the service may have added a key there.  @reshapes
+  states.push({ ...olds, _inputKeys: withoutWholeValues(member(olds, "_inputKeys")) });  @reshapes
+  return states.every((state) => replacing(comparable(state), comparable(news)).includes(name));
+}`;
+
+export const EDIT_HELPERS = [
+  `
+type Earlier = [string, unknown?];`,
+  `
+/** Remember each value that the service changed, if its key can force replacement. */
+function recordOfEarlier(state: Props, before: Props, known: Earlier[]): Props {
+  const entryOf = (name: string) =>
+    member(before, name) === undefined ? [name] : [name, before[name]];
+  const forcing = [...IMMUTABLE{{increase:, ...INCREASE_ONLY}}{{decrease:, ...DECREASE_ONLY}}];  @!tree @direction
+  const names = changed(state, before).filter((name) => {{direction:forcing}}{{!direction:IMMUTABLE}}.includes(name));  @!tree
+  const names = changed(state, before).filter((name) => canReplace(child(rules(), name)));  @tree
+  const value = [...known, ...names.map(entryOf)];
+  if (value.length === 0) return {};
+
+  // This is Pulumi's mark for a secret. Without it, a copy of a secret input is not encrypted.
+  const secret = { "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270", value };
+  return { _earlierValues: secret };
+}`,
+  `
+/** Check whether a rule, or one inside it, can force replacement. */
+function canReplace(rule: Rule | undefined): boolean {
+  if (rule === undefined) return false;
+  if ((rule.cost ?? "mutable") !== "mutable"{{replaceOnChanges: || rule.replaceOnChanges}}) return true;
+  const selected = [rule.keys{{at:, rule.at}}{{named:, rule.named}}].flatMap((each) => Object.values(each ?? {}));
+  return [...selected, rule.each, rule.others{{single:, rule.single}}].some(canReplace);
+}`,
+  `
+/** Return the names and values that a state remembers. Pulumi passes them without the mark. */
+function earlierValues(olds: object): Earlier[] {
+  const record = member(olds, "_earlierValues");
+  return (member(record, "value") ?? record ?? []) as Earlier[];
+}`,
+  `
+/** Change _inputKeys so that only the present inputs count in a value that it names whole. */
+function withoutWholeValues(names: unknown): unknown {
+  if (Array.isArray(names)) return names.map(withoutWholeValues);
+  if (isObject(names)) return objectOf(Object.keys(names), (key) => withoutWholeValues(names[key]));
+  return names === true ? [] : names;
+}`,
+  `
+/** Return the names of the properties whose difference forces replacement. */
+function replacing(olds: object, news: object): string[] {
+  const forcing = [...compareProps(olds, news)].filter(([, action]) => action > UPDATE);  @tree
+  return forcing.map(([name]) => name).sort();  @tree
+  return changed(olds, news).filter((name) => IMMUTABLE.includes(name)).sort();  @!tree @!direction
+  const [old, now] = normalizedSides(olds, news);  @!tree @direction
+  const forcesReplacement = (name: string) =>  @!tree @direction
+    (INCREASE_ONLY.includes(name) && !grows(member(old, name), member(now, name))) ||  @increase
+    (DECREASE_ONLY.includes(name) && !grows(member(now, name), member(old, name))) ||  @decrease
+    IMMUTABLE.includes(name);  @!tree @direction
+  return changed(olds, news).filter(forcesReplacement).sort();  @!tree @direction
+}`,
+  `
+/** Return the error for a replacement that would rest on a guess. */
+function undecided(names: string[]): Error {
+  const sentences = [
+    "Cannot tell whether to replace the resource for " + names.join(", ") + ".",
+    "If the module's header lists its rule as unsupported, rewrite that, or use whyreplace/diff.",  @inexact
+    "If its order is unclear, add a rule such as number, quantity or version-prefix.",  @direction
+    "If you edited the elements of a set, give that list the rule keyed.",  @pairings
+  ];
+  return new Error(sentences.join(" "));
+}`,
+];
