@@ -98,7 +98,7 @@ declare module "node:fs/promises" {
 /** The types of Pulumi's SDK that the documentation uses. */
 const PULUMI = `declare module "@pulumi/pulumi" {
   type Inputs = Record<string, unknown>;
-  interface CustomResourceOptions { deleteBeforeReplace?: boolean }
+  interface CustomResourceOptions { deleteBeforeReplace?: boolean; additionalSecretOutputs?: string[] }
   namespace dynamic {
     class Resource { constructor(provider: object, name: string, props: Inputs, opts?: CustomResourceOptions) }
   }

@@ -39,6 +39,7 @@ test("one button opens the state and the inputs, from which diff() finds no chan
 
   await shown.after(() => button("The service sets it").click());
   await button("Generate diff()").click();
+  await page.locator("pre.preview").waitFor();
   expect(await shown.attributes(".result.calm", "data-result")).toEqual(["existing", "after-outputs"]);
 });
 

@@ -81,9 +81,9 @@ test("answers by keyboard alone give a complete diff()", { tags: "journey" }, as
   const cases = [
     [{ name: "other" }, { ...update, replaces: ["name"], deleteBeforeReplace: true }],
     [{ partitions: 12 }, update],
-    [{ partitions: 3 }, { ...update, replaces: ["partitions"] }],
+    [{ partitions: 3 }, { ...update, replaces: ["partitions"], deleteBeforeReplace: true }],
     [{ retention_ms: 1000 }, update],
-    [{ cleanup_policy: "compact" }, { ...update, replaces: ["cleanup_policy"] }],
+    [{ cleanup_policy: "compact" }, { ...update, replaces: ["cleanup_policy"], deleteBeforeReplace: true }],
     [{}, { ...update, changes: false }],
   ];
   const pairs = cases.map(([edit]) => ({ old: STATE, now: { ...INPUTS, ...edit } }));
