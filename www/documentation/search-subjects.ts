@@ -128,5 +128,8 @@ export const SUBJECTS: Record<string, Record<string, string>> = {
     guarantees: "privacy, upload, telemetry, send plan or data, network, offline, safe, secrets",
     "undeclared-secrets": "leak",
   },
-  "changelog.html": { changelog: "new version, release notes, history" },
+  "changelog.html": {
+    changelog: "new version, release notes, history",
+    upgrading: "what is new since an earlier version, migration steps",
+  },
 };
