@@ -44,7 +44,7 @@ describe("recorded output", () => {
     ["same", 0, 0],
     ["update", 0, 0],
     ["iam", 0, 0],
-    ["lifecycle", 0, 0],
+    ["lifecycle", 0, 1],
     ["values", 1, 1],
     ["cascade", 1, 1],
     ["custom", 1, 1],

@@ -300,19 +300,15 @@ fn only_destructive_ddl_loses_data() {
 }
 
 #[test]
-fn shorter_backups_and_lifecycle_rules_are_a_possible_loss() {
+fn shorter_backups_and_previous_versions_are_a_possible_loss() {
     let [long, short] = [35, 7].map(|days| json!({"backup_retention_period": days}));
     assert_eq!(update_loss("aws_rds_cluster", long, short), Possible);
     let unknown = json!({"actions": ["update"], "before": {"backup_retention_period": 7}, "after": {}, "after_unknown": {"backup_retention_period": true}});
     assert_eq!(impact(&terraform("aws_rds_cluster", &unknown)).data_loss, No);
     assert_eq!(impact(&terraform("aws_db_instance", &unknown)).data_loss, Yes, "it may become zero");
-    let rules = |days: &[u32]| json!({"rule": days.iter().map(|days| json!({"expiration": [{"days": days}]})).collect::<Vec<_>>()});
-    for (after, expected) in
-        [(&[365, 7][..], No), (&[365], No), (&[7, 0], No), (&[7, 90], Possible), (&[7, 365, 400], Possible)]
-    {
-        let found = update_loss("aws_s3_bucket_lifecycle_configuration", rules(&[7, 365]), rules(after));
-        assert_eq!(found, expected, "{after:?}");
-    }
+    let [long, short] = [365, 7]
+        .map(|days| json!({"rule": [{"noncurrent_version_expiration": [{"noncurrent_days": days}]}]}));
+    assert_eq!(update_loss("aws_s3_bucket_lifecycle_configuration", long, short), Possible);
 }
 
 #[test]

@@ -3,15 +3,18 @@
 use super::instance_disks;
 use crate::model::{Listing, OmittedMembers, ResourceChange, Settings, is_marker};
 use crate::plan::trace::ResourceValues;
-use crate::providers::quirks::TOOLS;
+use crate::providers::quirks::{TOOLS, fold_name};
 use crate::providers::stateful::{GUARDS, Guard, ResourceType, is_same_name, name_hash};
 use json_diff::diff::Side;
 use json_diff::json::{self, Document, Limits, Member, NodeId, NodeKind};
-use json_diff::kinds::ValueType;
+use json_diff::kinds::{ChangeKind, ValueType};
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
 use resource_diff::syntax::cursor::Cursor;
 use serde_json::Value;
+
+/// Deeper than any setting of a block. It bounds the recursion.
+const MAX_BLOCK_DEPTH: usize = 12;
 
 /// A scalar as unquoted text, so that `"7"` equals `7`.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -40,6 +43,9 @@ impl Setting {
         matches!(self, Setting::Unknown | Setting::Listed | Setting::Unlisted)
     }
 }
+
+/// The values of a repeated block, by their folded and dotted paths without indexes. The path is empty if the block cannot be read.
+pub type Block = Vec<(String, Setting)>;
 
 /// A lookup returns one setting for each repeated block, none if the attribute is absent, and one if it is hidden.
 pub struct ResourceSettings<'p> {
@@ -122,7 +128,7 @@ impl<'p> ResourceSettings<'p> {
         }
     }
 
-    fn hides_settings(&self) -> bool {
+    pub fn hides_settings(&self) -> bool {
         self.omitted() != OmittedMembers::Nothing
     }
 
@@ -146,6 +152,38 @@ impl<'p> ResourceSettings<'p> {
 
     pub fn planned(&self, name: &str) -> Vec<Setting> {
         self.read(name, Side::New)
+    }
+
+    /// The repeated blocks at a dotted path, without what text hides.
+    pub fn blocks(&self, name: &str, side: Side) -> Vec<Block> {
+        let path = self.resource_type.path_of(name);
+        let first = path.split('.').next().unwrap_or(path);
+        if side == Side::New && self.listing(first) == Some(Listing::Listed(ChangeKind::Delete)) {
+            return Vec::new();
+        }
+        let (values, document) = match self.readable(path, side) {
+            Ok(readable) => readable,
+            Err(setting) => return vec![vec![(String::new(), setting)]],
+        };
+        let Some(member) =
+            document.members(document.root()).find(|each| is_same_name(&document.str(each.key), first))
+        else {
+            return Vec::new();
+        };
+
+        let start = Path(vec![Step::Key(document.text(member.key))]);
+        let mut leaves = self.lookup(values).leaves(document, member.value, &start);
+        leaves.retain(|(at, value)| {
+            *value != Setting::Hidden
+                && at.keys().zip(path.split('.')).all(|(key, name)| is_same_name(key, name))
+        });
+
+        let depth = path.split('.').count();
+        let within_block = |(at, value): &(Path, Setting)| {
+            (at.keys().skip(depth).map(fold_name).collect::<Vec<_>>().join("."), value.clone())
+        };
+        let blocks = leaves.chunk_by(|(one, _), (next, _)| one.0.get(depth) == next.0.get(depth));
+        blocks.map(|block| block.iter().map(within_block).collect()).collect()
     }
 
     /// Whether the plan lists the changed attributes, and this one is not among them.
@@ -200,24 +238,34 @@ impl<'p> ResourceSettings<'p> {
         if is_deleted || self.printed(name, other).is_empty() { vec![Setting::Hidden] } else { Vec::new() }
     }
 
-    fn printed(&self, name: &str, side: Side) -> Vec<Setting> {
-        let Some(values) = &self.values else { return vec![Setting::Unknown] };
-        let name = self.resource_type.path_of(name);
+    /// The values of one side, or else what stands for every setting at the tool's own dotted `path`.
+    fn readable(&self, path: &str, side: Side) -> Result<(&ResourceValues, &Document), Setting> {
+        let values = self.values.as_ref().ok_or(Setting::Unknown)?;
         let document: &Document =
             if side == Side::Old { &values.documents.old } else { &values.documents.new };
-        match self.listing(name.split('.').next().unwrap_or(name)) {
-            Some(Listing::Listed(_)) => return vec![Setting::Listed],
-            Some(Listing::Unlisted) => return vec![Setting::Unlisted],
-            None => {}
+        match self.listing(path.split('.').next().unwrap_or(path)) {
+            Some(Listing::Listed(_)) => Err(Setting::Listed),
+            Some(Listing::Unlisted) => Err(Setting::Unlisted),
+            None if self.is_withheld(path) || document.kind(document.root()) != NodeKind::Map => {
+                Err(Setting::Unknown)
+            }
+            None => Ok((values, document)),
         }
-        if self.is_withheld(name) || document.kind(document.root()) != NodeKind::Map {
-            return vec![Setting::Unknown];
-        }
+    }
 
-        let lookup = || {
-            let tool = TOOLS.get(self.change.tool.info.id);
-            Lookup { values, has_expressions: tool.is_some_and(|tool| tool.has_expressions) }
+    fn lookup<'r>(&self, values: &'r ResourceValues) -> Lookup<'r> {
+        let tool = TOOLS.get(self.change.tool.info.id);
+        Lookup { values, has_expressions: tool.is_some_and(|tool| tool.has_expressions) }
+    }
+
+    fn printed(&self, name: &str, side: Side) -> Vec<Setting> {
+        let name = self.resource_type.path_of(name);
+        let (values, document) = match self.readable(name, side) {
+            Ok(readable) => readable,
+            Err(setting) => return vec![setting],
         };
+
+        let lookup = || self.lookup(values);
         let (Side::Old, Some(index)) = (side, &self.prior_index) else {
             return lookup().collect(document, document.root(), &Path::default(), name);
         };
@@ -265,6 +313,31 @@ struct Lookup<'r> {
 }
 
 impl Lookup<'_> {
+    /// Every value at or below `node`, with its path.
+    fn leaves(&self, document: &Document, node: NodeId, path: &Path) -> Vec<(Path, Setting)> {
+        let descend = |child, step| self.leaves(document, child, &Path([&path.0[..], &[step]].concat()));
+        let may_descend = path.0.len() < MAX_BLOCK_DEPTH;
+        let is_call = || self.has_expressions && is_expression(document, node);
+
+        match pulumi_value::type_of(document, node) {
+            ValueType::List if may_descend => {
+                let elements = document.elements(node).zip(0..);
+                elements.flat_map(|(element, index)| descend(element, Step::Index(index))).collect()
+            }
+            ValueType::Map if may_descend && !is_call() => {
+                let members = document.members(node);
+                members
+                    .flat_map(|member| descend(member.value, Step::Key(document.text(member.key))))
+                    .collect()
+            }
+            _ => self
+                .collect(document, node, path, "")
+                .into_iter()
+                .map(|value| (path.clone(), value))
+                .collect(),
+        }
+    }
+
     /// Follows the dotted path `rest` from `node` through lists and embedded JSON.
     fn collect(&self, document: &Document, node: NodeId, path: &Path, rest: &str) -> Vec<Setting> {
         let descend =

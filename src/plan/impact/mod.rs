@@ -12,6 +12,7 @@ mod instance_disks;
 mod lifecycle_policy;
 mod log_retention;
 mod migration;
+mod object_expiry;
 mod stated_type;
 mod update;
 mod uploads;
@@ -96,8 +97,8 @@ pub fn lossy_settings(plan: &ReviewedPlan, id: ChangeId) -> Vec<&'static str> {
 
 /// The data that a policy or a retention setting deletes from the object to which it applies.
 fn stake_of_other_object(plan: &ReviewedPlan, id: ChangeId, action: Action) -> Option<(DataLoss, Stake)> {
-    let of_policy = lifecycle_policy::policy_stake(plan, id, action).map(|stake| (data_loss(&stake), stake));
-    of_policy.or_else(|| log_retention::retention_stake(plan, id, action))
+    lifecycle_policy::policy_stake(plan, id, action)
+        .or_else(|| log_retention::retention_stake(plan, id, action))
 }
 
 /// A conditional replacement is otherwise an update, which can delete data even if the replacement would retain it.

@@ -1,6 +1,7 @@
 //! Detects in-place updates that delete data, such as a shorter retention period or a removed inline child.
 
 use super::attributes::{ResourceSettings, Setting};
+use super::object_expiry::{changed_rules, earlier_expiry};
 use super::{ddl, expiry};
 use crate::providers::stateful::{Category, LossTrigger, LossyUpdate};
 use crate::schema::{Ending, HoldsData, Stake};
@@ -19,6 +20,10 @@ pub fn update_stake(
 ) -> Option<Stake> {
     if update.when == LossTrigger::Edited {
         return settings.is_edited(&update.property).then(|| stake_of(category, update));
+    }
+
+    if update.when == LossTrigger::ObjectExpiry {
+        return object_expiry_stake(category, update, settings);
     }
 
     let (mut old, mut new) = (settings.prior(&update.property), settings.planned(&update.property));
@@ -53,7 +58,7 @@ pub fn update_stake(
         LossTrigger::Removed | LossTrigger::RemovedUnlessRenamed if old.is_empty() => false,
         LossTrigger::Added | LossTrigger::DropStatement if new.is_empty() => false,
         _ if is_unreadable => true,
-        LossTrigger::Changed | LossTrigger::Edited => true,
+        LossTrigger::Changed | LossTrigger::Edited | LossTrigger::ObjectExpiry => true,
         LossTrigger::Shortened => is_shortened(update, settings, &old, &new),
         LossTrigger::RemovedUnlessRenamed if old.len() == new.len() => false,
         LossTrigger::Removed | LossTrigger::RemovedUnlessRenamed => {
@@ -80,6 +85,32 @@ pub fn update_stake(
         let stake = stake_of(category, update);
         Stake { note: note.map(str::to_owned).or(stake.note), ..stake }
     })
+}
+
+fn object_expiry_stake(
+    category: &'static Category,
+    update: &'static LossyUpdate,
+    settings: &ResourceSettings,
+) -> Option<Stake> {
+    let [old, new] = changed_rules(settings, &update.property);
+    let expiry = earlier_expiry(&old, &new)?;
+
+    let is_unchanged = expiry.is_undetermined() && settings.is_stated_unchanged(&update.property);
+    if is_unchanged || settings.is_left_to_cloud_control(&update.property) {
+        return None;
+    }
+    Some(expiry_stake(category, update, &expiry))
+}
+
+/// The objects that a lifecycle rule deletes, with a note if the input does not show that rule's `expiry`.
+pub fn expiry_stake(category: &'static Category, update: &'static LossyUpdate, expiry: &Setting) -> Stake {
+    let note = match expiry {
+        Setting::Visible(_) => None,
+        Setting::Listed => Some(UNPRINTED_VALUE),
+        Setting::Hidden | Setting::Unlisted => Some(HIDDEN_SETTING),
+        Setting::Sensitive(_) | Setting::Expression(_) | Setting::Unknown => Some(WORST_CASE),
+    };
+    Stake { note: note.map(str::to_owned), ..stake_of(category, update) }
 }
 
 /// How much the input shows about the setting of a lossy update.

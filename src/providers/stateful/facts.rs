@@ -198,6 +198,7 @@ pub enum LossTrigger {
     Disabled,
     DropStatement,
     ImageExpiry,
+    ObjectExpiry,
 }
 
 #[derive(Deserialize)]

@@ -27,7 +27,7 @@ test.each<[type: string, more: object, less: object, loss: string]>([
     "yes",
   ],
   ["KinesisVideo::Stream", { DataRetentionInHours: 48 }, { DataRetentionInHours: 1 }, "yes"],
-  ["S3::Bucket", expiration(365), expiration(30), "possible"],
+  ["S3::Bucket", expiration(365), expiration(30), "yes"],
   ["CloudFormation::StackSet", instances("eu-west-1", "us-east-1"), instances("us-east-1"), "yes"],
 ])("%s from %j to %j", (type, more, less, loss) => {
   const lossOf = (old: object, now: object) =>

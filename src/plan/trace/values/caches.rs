@@ -37,6 +37,8 @@ pub struct ValueCaches {
 pub(super) struct PartIndexes {
     pub created: OnceCell<NameIndex>,
     pub destroyed: OnceCell<NameIndex>,
+    /// The buckets that stay.
+    pub buckets: OnceCell<NameIndex>,
     /// For each folded type that gets new objects, whether all of them are creations rather than replacements.
     pub new_types: OnceCell<BTreeMap<String, bool>>,
     pub rewritten: OnceCell<BTreeSet<ChangeId>>,

@@ -10,8 +10,8 @@ use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::pulumi_value;
 use std::collections::BTreeMap;
 
-/// Words in the types that only configure access to another object.
-const ATTACHED_WORDS: [&str; 13] = [
+/// Words in the types that only configure another object: who may access it, or when its content expires.
+const ATTACHED_WORDS: [&str; 14] = [
     "access",
     "aclrule",
     "assignment",
@@ -21,6 +21,7 @@ const ATTACHED_WORDS: [&str; 13] = [
     "bucketacl",
     "firewall",
     "ingress",
+    "lifecycle",
     "member",
     "permission",
     "policy",
@@ -31,7 +32,7 @@ const ATTACHED_WORDS: [&str; 13] = [
 const STANDALONE_POLICIES: [&str; 2] = ["iampolicy", "managedpolicy"];
 
 /// A word in a part's type, and an attribute that names its parent although the type does not mention it.
-const OTHER_PARENTS: [[&str; 2]; 9] = [
+const OTHER_PARENTS: [[&str; 2]; 11] = [
     ["assignment", SCOPE],
     ["firewall", "network"],
     ["iampolicy", "role"],
@@ -40,6 +41,8 @@ const OTHER_PARENTS: [[&str; 2]; 9] = [
     ["managedpolicy", "group"],
     ["managedpolicy", "role"],
     ["managedpolicy", "user"],
+    ["managementpolicy", "account"],
+    ["managementpolicy", "storageaccount"],
     ["securityrule", "networksecuritygroup"],
 ];
 
@@ -117,7 +120,7 @@ impl ReviewedPlan {
                 .any(|ending| own_type.strip_prefix("aws").is_some_and(|rest| rest.ends_with(ending)));
         }
 
-        let created = self.values.parts.created.get_or_init(|| self.name_index(&[Action::Create]));
+        let created = self.values.parts.created.get_or_init(|| self.name_index(&[Action::Create], ""));
         references.iter().all(|reference| match reference.name {
             Some(_) => self.find_parent(created, index, reference).is_some(),
             None => self.only_creates(reference),
@@ -132,9 +135,31 @@ impl ReviewedPlan {
                 .values
                 .parts
                 .destroyed
-                .get_or_init(|| self.name_index(&[Action::Delete, Action::Replace]));
+                .get_or_init(|| self.name_index(&[Action::Delete, Action::Replace], ""));
             self.find_parent(destroyed, index, reference)
         })
+    }
+
+    /// The bucket that a resource will apply to, if the plan lists it and keeps it.
+    pub fn existing_bucket(&self, index: ChangeId) -> Option<ChangeId> {
+        let index_buckets = || self.name_index(&[Action::NoOp, Action::Update], "bucket");
+        let buckets = self.values.parts.buckets.get_or_init(index_buckets);
+        let references = parent_references(&self.changes()[index], &self.documents(index)?.new);
+        references.iter().find_map(|reference| self.find_parent(buckets, index, reference))
+    }
+
+    /// Whether a resource is known to apply to another parent than before.
+    pub fn switches_parent(&self, index: ChangeId) -> bool {
+        let Some(sides) = self.documents(index) else { return false };
+        let [old, new] = [&sides.old, &sides.new].map(|side| parent_references(&self.changes()[index], side));
+        old.iter()
+            .zip(&new)
+            .any(|(old, new)| old.name.is_some() && new.name.is_some() && old.name != new.name)
+    }
+
+    /// Whether the plan creates objects whose folded type has this ending, and replaces none.
+    pub fn only_creates_type(&self, ending: &str) -> bool {
+        self.only_creates(&ParentReference { stem: ending.to_owned(), name: None })
     }
 
     /// Whether a created resource names the same parents as a destroyed one. An unknown parent is never the same.
@@ -225,12 +250,16 @@ impl ReviewedPlan {
         fitting.peek().is_some() && fitting.all(|(_, is_created)| *is_created)
     }
 
-    fn name_index(&self, actions: &[Action]) -> NameIndex {
+    /// Indexes the resources that have one of the `actions`, and `word` in their folded type.
+    fn name_index(&self, actions: &[Action], word: &str) -> NameIndex {
         let mut names = NameIndex::new();
         for (index, change) in with_ids(self.changes()) {
             let action = self.happens(index);
             let is_retained = action != Action::Create && change.old_object == OldObject::Survives;
             if change.section != Section::Planned || is_retained || !actions.contains(&action) {
+                continue;
+            }
+            if !word.is_empty() && !folded_type(change).contains(word) {
                 continue;
             }
 
@@ -244,8 +273,9 @@ impl ReviewedPlan {
     }
 }
 
+/// Drops the version from a name such as Pulumi's `BucketV2`.
 fn folded_type(change: &ResourceChange) -> String {
-    let mut folded = change.r#type.to_ascii_lowercase();
+    let mut folded = change.r#type.trim_end_matches("V2").to_ascii_lowercase();
     folded.retain(|letter| letter.is_ascii_alphanumeric());
     folded
 }

@@ -1,0 +1,184 @@
+//! Judges whether the lifecycle rules of a bucket expire current objects that the old rules kept.
+//!
+//! ```text
+//! old:  logs/ after 90 days
+//! new:  logs/web/ after 365 days    covered: the old rule deleted these objects earlier
+//!       logs/ after 30 days         sooner
+//!       tmp/ after 365 days         for the first time
+//! ```
+//!
+//! S3, Azure, R2 and Cloud Storage share this model, in every tool's spelling. A rule that is disabled, or that only moves objects
+//! or deletes previous versions, delete markers or incomplete uploads, expires nothing.
+
+use super::attributes::{Block, ResourceSettings, Setting};
+use crate::providers::quirks::matches_glob;
+use json_diff::diff::Side;
+
+/// What a setting of a rule says.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Role {
+    Id,
+    Switch,
+    /// When objects are deleted. In Cloud Storage, it is the action, and the age is a `Minimum`.
+    Expiry,
+    /// The rule applies to objects that have one of these prefixes.
+    Prefix,
+    /// The rule applies to objects that match one of these values.
+    Choice,
+    /// A higher value selects fewer objects.
+    Minimum,
+    /// If it is set, the rule applies only to previous versions.
+    PreviousVersions,
+    /// Any other restriction.
+    Filter,
+    Irrelevant,
+}
+
+/// Patterns of folded paths within a rule. The first match wins. A block is a value only if its content cannot be read.
+const ROLES: [(&str, Role); 10] = [
+    ("id name", Role::Id),
+    ("status enabled", Role::Switch),
+    ("*deletemarker condition*.send* condition*.noage", Role::Irrelevant),
+    ("*tags.*", Role::Filter),
+    (
+        "expiration* action actions action*.type *baseblob *baseblob.delete* deleteobjectstransition \
+         deleteobjectstransition.condition *deleteobjectstransition.*.maxage deleteobjectstransition.*.date",
+        Role::Expiry,
+    ),
+    ("condition*.withstate condition*.numnewerversions condition*noncurrenttime*", Role::PreviousVersions),
+    ("*prefix*", Role::Prefix),
+    ("condition*.matches* *.blobtypes", Role::Choice),
+    ("condition*.age condition*.dayssince* *sizegreaterthan", Role::Minimum),
+    ("*filter* tag* objectsize* condition*", Role::Filter),
+];
+
+#[derive(Clone, PartialEq, Eq)]
+struct Term {
+    role: Role,
+    /// The last key of its path, which an inline rule shares with one in a resource of its own.
+    name: String,
+    value: Setting,
+}
+
+impl Term {
+    fn new(path: &str, value: Setting) -> Term {
+        let is_match = |patterns: &str| patterns.split(' ').any(|pattern| matches_glob(pattern, path));
+        let listed = ROLES.iter().find(|(patterns, _)| is_match(patterns)).map(|(_, role)| *role);
+        let role = if path.is_empty() { Role::Expiry } else { listed.unwrap_or(Role::Irrelevant) };
+        let name = if role == Role::Prefix { "" } else { path.rsplit('.').next().unwrap_or(path) };
+        Term { role, name: name.to_owned(), value }
+    }
+
+    fn is_set(&self) -> bool {
+        let Some(text) = self.value.visible() else { return true };
+        match (self.role, &*self.name) {
+            (Role::Expiry, "type") => text == "Delete",
+            (Role::PreviousVersions, "withstate") => text == "ARCHIVED",
+            // Azure writes no period as -1. There, zero deletes at once.
+            (Role::Expiry, name) if name.ends_with("greaterthan") => !matches!(text, "null" | "-1"),
+            (Role::Prefix, _) => !matches!(text, "null" | ""),
+            _ => !matches!(text, "null" | "" | "0"),
+        }
+    }
+
+    /// Whether it selects no object that `old` does not. Values that cannot be shown are only tested for equality.
+    fn is_within(&self, old: &Term) -> bool {
+        if (self.role, &self.name) != (old.role, &old.name) || self.value.is_undetermined() {
+            return false;
+        }
+
+        match (self.role, self.value.visible().zip(old.value.visible())) {
+            (Role::Prefix, Some((new, old))) => new.starts_with(old),
+            // A value that is no number is a date.
+            (Role::Expiry | Role::Minimum, Some((new, old))) => match (new.parse::<f64>(), old.parse()) {
+                (Ok(new), Ok(old)) => new >= old,
+                _ => new >= old,
+            },
+            _ => self.value == old.value,
+        }
+    }
+}
+
+pub struct LifecycleRule {
+    terms: Vec<Term>,
+    /// Set if text may hide some of its settings. Only the rule at this position on the other side shares them.
+    partial_at: Option<usize>,
+}
+
+impl LifecycleRule {
+    fn new(block: Block) -> LifecycleRule {
+        let terms = block.into_iter().map(|(path, value)| Term::new(&path, value));
+        LifecycleRule {
+            terms: terms.filter(|term| term.role != Role::Irrelevant).collect(),
+            partial_at: None,
+        }
+    }
+
+    fn terms_of(&self, role: Role) -> impl Iterator<Item = &Term> {
+        self.terms.iter().filter(move |term| term.role == role && term.is_set())
+    }
+
+    /// When it deletes current objects. Empty if it never does.
+    fn expiries(&self) -> impl Iterator<Item = &Term> {
+        let is_disabled = self
+            .terms_of(Role::Switch)
+            .any(|term| matches!(term.value.visible(), Some("Disabled" | "false")));
+        let is_of_previous_versions =
+            self.terms_of(Role::PreviousVersions).any(|term| term.value.visible().is_some());
+        self.terms_of(Role::Expiry).filter(move |_| !is_disabled && !is_of_previous_versions)
+    }
+
+    /// Whether it is certain to apply to all objects that `new` applies to.
+    fn includes(&self, new: &LifecycleRule) -> bool {
+        let has_same_id = self.terms_of(Role::Id).any(|id| new.terms.contains(id));
+        if self.partial_at.is_some() && self.partial_at != new.partial_at && !has_same_id {
+            return false;
+        }
+
+        let mut lists = self.terms_of(Role::Prefix).chain(self.terms_of(Role::Choice));
+        let mut restrictions = self.terms_of(Role::Minimum).chain(self.terms_of(Role::Filter));
+        lists.all(|old| self.includes_list(old, new))
+            && restrictions.all(|old| new.terms.iter().any(|term| term.is_within(old)))
+    }
+
+    /// Whether `new` has the list of alternatives that `member` belongs to, and adds none to it.
+    fn includes_list(&self, member: &Term, new: &LifecycleRule) -> bool {
+        // The provider may compute an unknown prefix beside the configured one, so skip it.
+        let is_listed = |term: &&Term| term.name == member.name && term.value != Setting::Unknown;
+        let mut listed = new.terms_of(member.role).filter(is_listed).peekable();
+        listed.peek().is_some()
+            && listed.all(|term| self.terms_of(member.role).any(|old| term.is_within(old)))
+    }
+}
+
+/// The rules at a dotted path, on one side of a change.
+pub fn rules_of(settings: &ResourceSettings, property: &str, side: Side) -> Vec<LifecycleRule> {
+    settings.blocks(property, side).into_iter().map(LifecycleRule::new).collect()
+}
+
+/// The old and the new rules of one resource.
+pub fn changed_rules(settings: &ResourceSettings, property: &str) -> [Vec<LifecycleRule>; 2] {
+    let [mut old, mut new] = [Side::Old, Side::New].map(|side| rules_of(settings, property, side));
+    if !settings.hides_settings() {
+        return [old, new];
+    }
+
+    // Text prints only part of an edited rule. If that part does not say what the rule does, assume that it expires objects.
+    for (position, (old, new)) in old.iter_mut().zip(&mut new).enumerate() {
+        let shows_expiry = old.terms.iter().chain(&new.terms).any(|term| term.role == Role::Expiry);
+        for rule in [old, new] {
+            rule.partial_at = Some(position);
+            rule.terms.extend((!shows_expiry).then(|| Term::new("", Setting::Hidden)));
+        }
+    }
+    [old, new]
+}
+
+/// The expiry of a new rule that no old rule covers, preferably a visible one.
+pub fn earlier_expiry(old: &[LifecycleRule], new: &[LifecycleRule]) -> Option<Setting> {
+    let is_covered = |rule: &LifecycleRule, expiry: &Term| {
+        old.iter().any(|old| old.expiries().any(|earlier| expiry.is_within(earlier)) && old.includes(rule))
+    };
+    let uncovered = new.iter().flat_map(|rule| rule.expiries().filter(move |each| !is_covered(rule, each)));
+    uncovered.map(|expiry| expiry.value.clone()).min()
+}
