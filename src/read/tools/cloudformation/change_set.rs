@@ -240,6 +240,10 @@ pub(super) fn with_unknowns(value: &Expr) -> Expr {
 
 fn read_detail(detail: Record, resource: &mut Transition, sides: &mut [Definition; 2]) {
     let Some(target) = detail.record("Target") else { return };
+    if states_no_edit(detail, target) {
+        return;
+    }
+
     let attribute = target.text_of("Attribute");
     let is_property = matches!(attribute.as_deref(), Some("Properties" | "Tags") | None);
     let name = if is_property { target.text_of("Name").or(attribute) } else { attribute };
@@ -272,6 +276,12 @@ fn read_detail(detail: Record, resource: &mut Transition, sides: &mut [Definitio
             if Differ::STATIC.differs(old, &unmasked) == Truth::No { Expr::Unknown } else { unmasked };
         set_property(&mut sides[1], &name, planned);
     }
+}
+
+/// A synced property already has its new value. `Automatic` marks a nested stack whose own resource was not edited.
+fn states_no_edit(detail: Record, target: Record) -> bool {
+    target.text_of("AttributeChangeType").as_deref() == Some("SyncWithActual")
+        || matches!(detail.text_of("ChangeSource").as_deref(), Some("NoModification" | "Automatic"))
 }
 
 /// Records a path if its change requires, or may require, replacement.
