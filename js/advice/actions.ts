@@ -29,7 +29,10 @@ export const ACTIONS = {
           text: "Restore the resource or its condition.",
           more: `To remove it from the stack but keep it, first deploy ${tool.retainOption}.`,
         }
-      : { text: "Restore the resource in the configuration.", more: snippets.length > 0 && KEEP_OBJECT };
+      : {
+          text: tool.restoreAdvice ?? "Restore the resource in the configuration.",
+          more: snippets.length > 0 && KEEP_OBJECT,
+        };
     return removal({ ...prose, snippets }, mayBeRenamed, context);
   },
   InstanceRemoved: ({ stateAddress, mayBeRenamed }, context) => {

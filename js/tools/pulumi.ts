@@ -29,6 +29,7 @@ const pathList = (properties: readonly FixedProperty[], syntax: Syntax): string 
 
 export const PULUMI: ToolAdvice = {
   replaceOptions: "`--replace`",
+  restoreAdvice: "Restore the resource, if you removed it from the program.",
   triggerOption: "replaceWith",
   triggerAdvice: "Undo the change to the value of `replacementTrigger`.",
   ignoreOption: (properties) => `ignoreChanges: ${pathList(properties, TYPESCRIPT)}`,

@@ -1,6 +1,6 @@
 // Builds the view of a whole report.
 
-import { isSmall } from "../model/actions.js";
+import { isSmall, mayOmitDeletions } from "../model/actions.js";
 import type { PlainPlan, PlainReport } from "../model/report.js";
 import { isWholePlan } from "../model/resources.js";
 import { emptyList } from "../text/collections.js";
@@ -13,6 +13,8 @@ import { causesHeadline } from "./plan/summary/cause-count.js";
 import { shownDiagnostics } from "./plan/summary/fragment.js";
 import { riskView } from "./plan/summary/risk-view.js";
 import { isCompletePlan, planSummary } from "./plan/summary/summary.js";
+import { twinsText } from "./plan/summary/totals.js";
+import { rich } from "./rich-text.js";
 import { assetsHeadline } from "./template/asset-plan.js";
 import type { PlanView, ReportView, ViewOptions } from "./types.js";
 
@@ -46,12 +48,13 @@ export function planHeading(
   options: ViewOptions,
 ): PlanHeading {
   const isComplete = isCompletePlan(report);
-  const risk = riskView(report.resources, isComplete, report.stacks);
+  const risk = riskView(report.resources, isComplete && !mayOmitDeletions(report), report.stacks);
   const isRoutine = isComplete && risk.worst === "none";
+  const headline = isRoutine ? assetsHeadline(report, stacks) : risk.headline;
   return {
     causes: causesHeadline(stacks.map(({ outline }) => outline)),
     isIncomplete: !isComplete,
     summary: planSummary(report, options),
-    risk: isRoutine ? { ...risk, headline: assetsHeadline(report, stacks) } : risk,
+    risk: { ...risk, headline: headline.length > 0 ? rich`${headline}${twinsText(report)}` : [] },
   };
 }

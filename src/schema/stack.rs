@@ -26,6 +26,10 @@ pub struct Stack {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(test, ts(as = "Option<bool>", optional))]
     pub in_truncated_log: bool,
+    /// Present if the log has another plan with the same changes, and does not show whether both are of one stack.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub has_twin: bool,
     /// The resource behind each value that it imports from another given stack.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, ts(as = "Option<Vec<ImportName>>", optional))]
@@ -66,6 +70,7 @@ impl Stack {
             complete: true,
             omits_unchanged: false,
             in_truncated_log: false,
+            has_twin: false,
             import_names: Vec::new(),
             exports_in_use: Vec::new(),
             removed_protections: Vec::new(),

@@ -147,7 +147,8 @@ fn says(about: &str, old: &Value, new: &Value, more: &Value, expected: &str) {
     let comparison = review(&preview(&[step("", "r", old, new, more)]), None);
     assert_eq!(comparison.report().format, Format::PulumiPreview, "{about}");
     assert_eq!(lines(&comparison), [expected], "{about}");
-    assert_eq!(codes(&comparison), [""; 0], "{about}");
+    let lacks_steps = more["op"] == "replace";
+    assert_eq!(codes(&comparison), Vec::from_iter(lacks_steps.then_some("plan-deletions")), "{about}");
 }
 
 #[test]

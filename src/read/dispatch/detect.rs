@@ -1,7 +1,9 @@
 //! Looks up documents and text in the reader registry.
 
+use crate::read::excerpt::changes_configuration;
 use crate::read::tools::TOOLS;
 use crate::read::tools::common::reader::{DocumentUnit, Hint, PlanReader};
+use crate::read::tools::terraform::formats::HCL;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, NodeKind};
 use resource_diff::syntax::cursor::Cursor;
@@ -78,8 +80,12 @@ pub fn unrecognized() -> Problem {
         .with_note(supported_formats())
 }
 
-/// The CLI and the page go on to read the diff, unless it is one of several inputs.
-pub fn line_diff_refusal() -> Problem {
+/// The CLI and the page go on to read a diff of JSON or YAML, unless it is one of several inputs.
+pub fn line_diff_refusal(text: &str) -> Problem {
+    if changes_configuration(text) {
+        return HCL.problem(None);
+    }
+
     Problem::new(Code::PlanUnknown, "expected a plan, but found a line diff", None)
         .with_note("Pass it alone to the CLI or the page, or compare the old and the new document.")
 }

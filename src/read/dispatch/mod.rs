@@ -72,7 +72,8 @@ fn has_no_plan_outside_hunks(text: &str) -> bool {
 /// A plan inside a line diff is the content of a file. If its rows are read at all, it passes no gate.
 fn read_hunks(text: String, options: ReadOptions) -> Result<Plan, ParseFailure> {
     if outranks_plan_fragment(&text) {
-        return Err(ParseFailure::new(Source::from(text), detect::line_diff_refusal()));
+        let problem = detect::line_diff_refusal(&text);
+        return Err(ParseFailure::new(Source::from(text), problem));
     }
 
     let mut plan = read_restored(text, options)?;
@@ -265,7 +266,8 @@ fn without_documents(
 ) -> Result<Plan, ParseFailure> {
     let text = (!is_plain_json(&extracted)).then(|| extracted.source.text());
     if text.is_some_and(outranks_plan_fragment) {
-        return Err(ParseFailure::new(extracted.source, detect::line_diff_refusal()));
+        let problem = detect::line_diff_refusal(extracted.source.text());
+        return Err(ParseFailure::new(extracted.source, problem));
     }
     if let Some(plan) = lone_change::read(&extracted, options.limits) {
         return Ok(plan);

@@ -40,6 +40,10 @@ impl TextSearch {
 
 fn starts_as_json(input: &str) -> bool {
     let input = input.trim_start_matches('\u{feff}').trim_ascii();
+    // A message stream is read line by line, as a log is.
+    if input.starts_with("{\"@level\"") {
+        return false;
+    }
     if input.trim_start_matches(['\u{feff}', '[', ' ', '\t', '\r', '\n']).starts_with('{') {
         return true;
     }

@@ -3,6 +3,7 @@
 use super::choose::{choose, unwrap_plans};
 use super::unread;
 use crate::model::ResourceChange;
+use crate::read::excerpt::FileHunks;
 use crate::read::tools::common::cloud_build::unfinished_parallel_step;
 use crate::read::tools::common::extract::{self, ExtractedDocuments};
 use crate::read::tools::common::log::Prefix;
@@ -13,7 +14,7 @@ use crate::read::tools::terraform::progress;
 use crate::read::tools::{TOOLS, sst};
 use crate::schema::{Confidence, FactLookup};
 use json_diff::diagnostic::{Code, Problem, Span};
-use json_diff::json::Limits;
+use json_diff::json::{self, Limits};
 use resource_diff::syntax::cursor::Cursor;
 
 #[derive(Clone, Copy, Default)]
@@ -23,12 +24,17 @@ pub struct ReadOptions<'o> {
     pub facts: Option<&'o FactLookup>,
 }
 
-/// Splits a text into the output of each run, without a logger's prefixes.
+/// Splits a text into the output of each run, without a logger's prefixes and the hunks of a `git diff`.
 pub fn streams_of(text: &str) -> Vec<LogStream<'_>> {
     let mut streams = log::split(text);
+    let may_have_diff = json::contains(text, "+++ ");
     for stream in &mut streams {
         stream.strip_learned_prefix(|line| Prefix::first(TOOLS.iter().map(|tool| (tool.line_prefix)(line))));
         remove_lock_noise(stream);
+        if may_have_diff {
+            let mut hunks = FileHunks::default();
+            stream.lines.retain(|line| !hunks.contains(&line.text));
+        }
     }
     streams
 }

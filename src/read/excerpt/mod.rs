@@ -14,7 +14,10 @@ mod secrets;
 mod yaml_dots;
 
 pub use header::{DiffSource, KubernetesName, LineDiffHeader};
-pub use line_diff::{only_reorders, outranks_plan_fragment, outside_hunks};
+pub use line_diff::{
+    FileHunks, changes_configuration, is_deployment_heading, only_reorders, outranks_plan_fragment,
+    outside_hunks,
+};
 pub use loose::read_pasted;
 pub use pair::{Excerpt, ExcerptPair, InputObject, edited_source};
 pub use secrets::paths_in_partial;

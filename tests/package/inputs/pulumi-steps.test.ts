@@ -110,6 +110,83 @@ describe("protect", () => {
   });
 });
 
+describe("a replacement without its steps", () => {
+  const ROLE = "aws:iam/role:Role";
+  const step = (op: string, old = {}) => {
+    const state = { urn: urn(ROLE, "api"), type: ROLE, custom: true, id: "api" };
+    const [oldState, newState] = [
+      { ...state, inputs: { name: "a" }, ...old },
+      { ...state, inputs: { name: "b" } },
+    ];
+    return { op, urn: state.urn, oldState, newState, replaceReasons: ["name"] };
+  };
+  const STEPS = ["delete-replaced", "replace", "create-replacement"];
+  const blocks = (...ops: string[]) =>
+    diff(
+      ops.map((op) => block(op, ROLE, "api")),
+      "+-1 to replace",
+    );
+  const TABLE_ROWS = ["     Type  Name  Plan", " +-  └─ aws:iam:Role  api  replace  [diff: ~name]"];
+
+  test.each([
+    ["JSON that deletes first", () => preview([step("replace", DELETED_FIRST)]), "undecided"],
+    ["JSON without an order", () => preview([step("replace")]), "undecided"],
+    ["JSON that creates first", () => preview([step("replace", CREATED_FIRST)]), "passed"],
+    ["JSON with the steps", () => preview(STEPS.map((op) => step(op))), "passed"],
+    ["--diff", () => review(blocks("replace")), "undecided"],
+    ["--diff with the steps", () => review(blocks(...STEPS)), "passed"],
+    // A terminal's table never has the steps, but it lists every deleted dependent.
+    ["a table", () => review(progress(TABLE_ROWS, "+-1 to replace")), "passed"],
+  ])("%s", (_, makePlan, result) => {
+    const plan = makePlan();
+    for (const condition of ["delete", "data-loss", "stateful"] as const)
+      expect(resultOf(plan, condition)).toBe(result);
+    expect([resultOf(plan, "replace"), resultOf(plan, "update")]).toEqual(["failed", "passed"]);
+
+    for (const report of [toText(plan), toMarkdown(plan)]) {
+      expect(report.includes("--show-replacement-steps")).toBe(result === "undecided");
+      expect(/No known (?:stateful|data loss)/.test(report)).toBe(result === "passed");
+    }
+  });
+});
+
+describe("a previewed deletion", () => {
+  const UPDATED = " ~  aws:lambda:Function api updated (1s) [diff: ~code]";
+  const deletion = (name: string) => ` -  aws:s3:Bucket ${name} delete`;
+  const previewed = progress(
+    [" ~  aws:lambda:Function api update [diff: ~code]", deletion("a"), deletion("b"), STACK_ROW],
+    "~ 1 to update\n    - 2 to delete",
+  );
+  const up = (rows: string[], totals = "~ 1 updated") =>
+    progress([UPDATED, ...rows, STACK_ROW], totals, "Updating");
+  const deleted = (text: string) =>
+    review(text).resources.flatMap(({ address, happens }) =>
+      happens?.action === "delete" ? address.at(-1) : [],
+    );
+
+  test.each([
+    ["a complete update", up([]), []],
+    ["an update that performs one", up([`${deletion("b")}d (1s)`], "~ 1 updated\n    - 1 deleted"), ["b"]],
+    ["a failed update", up(["error: update failed"]), ["a", "b"]],
+    ["an update without its summary", up([]).replace(/Resources:.*/s, ""), ["a", "b"]],
+    ["an update that counts more than it shows", up([], "~ 1 updated\n    - 1 deleted"), ["a", "b"]],
+    ["--target", `$ pulumi up --target api\n${up([])}`, ["a", "b"]],
+    ["-t", `$ pulumi up -t api\n${up([])}`, ["a", "b"]],
+    ["--exclude", `$ pulumi up --exclude a\n${up([])}`, ["a", "b"]],
+  ])("after %s", (_, update, names) => expect(deleted(previewed + update)).toEqual(names));
+
+  test.each([
+    ["beside an update", previewed, 1],
+    ["alone", progress([deletion("a"), STACK_ROW], "- 1 to delete"), 0],
+    ["once it is performed", previewed + up([`${deletion("b")}d (1s)`], "~ 1 updated\n    - 1 deleted"), 0],
+  ])("whether apply() is named %s", (_, text, count) => {
+    for (const report of [toText(review(text)), toMarkdown(review(text))]) {
+      expect(report.split("apply()").length - 1).toBe(count);
+      expect(report).not.toContain("Removed from the configuration");
+    }
+  });
+});
+
 describe("a lone `delete original`", () => {
   const lone = " -- aws:dynamodb:Table carts delete original ";
   const createsFirst = ["++ T create replacement", "+- T replace", "-- T delete original"].map(

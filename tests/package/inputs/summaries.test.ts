@@ -9,8 +9,12 @@ import { seeded } from "../../support/seeded.js";
 
 const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 
-/** The exemption keeps the remaining changes from failing the gate. */
-const resultOf = (input: string) => gate(review(input), { failOn: ["delete"], except: ["*"] }).result;
+/** The exemption keeps the remaining changes from failing the gate. Pulumi's recordings lack the steps that `delete` needs. */
+function resultOf(input: string) {
+  const plan = review(input);
+  return gate(plan, { failOn: [plan.format.startsWith("pulumi") ? "replace" : "delete"], except: ["*"] })
+    .result;
+}
 
 const without = (change: RegExp) => (text: string) =>
   [...text.matchAll(change)].map(

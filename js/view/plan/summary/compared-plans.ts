@@ -1,6 +1,6 @@
 // Builds the view of a new plan relative to a previous one.
 
-import { hasAction } from "../../../model/actions.js";
+import { hasAction, mayOmitDeletions } from "../../../model/actions.js";
 import {
   areComparable,
   type ComparedPlans,
@@ -63,7 +63,12 @@ export function comparisonSummary(plans: ComparedPlans, options: ViewOptions = {
     dataLoss: dataLossCounts(changes),
     alerts: [
       ...(obstacle === null ? [] : [planAlert("obstacle", "danger", [OBSTACLE_TEXT[obstacle]])]),
-      ...riskAlerts(changes, risks, obstacle === null && unconfirmed.length === 0, options),
+      ...riskAlerts(
+        changes,
+        risks,
+        obstacle === null && unconfirmed.length === 0 && !mayOmitDeletions(plans),
+        options,
+      ),
       ...unconfirmedAlerts(unconfirmed),
     ],
     remarks: riskRemarks(risks, options),
@@ -116,7 +121,7 @@ export function comparedPlansView(plans: ComparedPlans, { verbose, gated }: View
   const isComplete = plans.obstacle === null && withFate(plans, "open").length === 0;
   const risk = riskView(
     categories.flatMap(([, resources]) => resources),
-    isComplete,
+    isComplete && !mayOmitDeletions(plans),
   );
 
   return {

@@ -9,6 +9,7 @@ import {
   isAvoidable,
   isDeclared,
   isPartialPlan,
+  mayOmitDeletions,
   modifiesObject,
 } from "../../../model/actions.js";
 import type { PlainPlan, Resource } from "../../../model/report.js";
@@ -16,7 +17,7 @@ import { groupBy, groupRunsBy, sumBy } from "../../../text/collections.js";
 import { typeNames } from "../../../text/names.js";
 import { pluralize } from "../../../text/strings.js";
 import { isPredicted, PREDICTION_CAVEAT } from "../../../tools/predictions.js";
-import { code, enumerate, joinRich, MAX_NAMED, rich } from "../../rich-text.js";
+import { code, enumerate, fromMarkup, joinRich, MAX_NAMED, rich } from "../../rich-text.js";
 import { exportAlert, exportersIn } from "../../template/exports.js";
 import { lacksOnlyNamedParts, unreadText } from "../../template/unread.js";
 import type { PlanAlert, PlanSummary, RichText, ViewOptions } from "../../types.js";
@@ -26,12 +27,13 @@ import { actionLabel, actionTerms, nameList } from "../resource/labels.js";
 import { linkedName } from "../resource/links.js";
 import { securityFacts, weakeningText } from "../resource/security-notices.js";
 import { detachedPolicies } from "./attachments.js";
+import { CALLBACK_CAVEAT, maySkipCallback } from "./callbacks.js";
 import { isShownAsFragment, quietFormOf } from "./fragment.js";
 import { protectionFacts } from "./protections.js";
 import { withoutUntyped } from "./quiet-form.js";
 import type { RiskStatement } from "./risk-statement.js";
 import { RISK_KINDS, type RiskKind, type Risks, risksOf } from "./risks.js";
-import { actionTotals, arePast, headlineOf, headlineTotals, otherChanges } from "./totals.js";
+import { actionTotals, arePast, headlineOf, headlineTotals, otherChanges, twinsText } from "./totals.js";
 
 /** Groups of resources that one alert describes. */
 const MAX_DETAILS = 5;
@@ -52,7 +54,7 @@ export function earlyTotals(report: PlainPlan): string | undefined {
     isPartial: isPartialPlan(report),
     isFragment: false,
   };
-  return `${subjectOf(report)}: ${headlineOf(totals, [], completeness)}`;
+  return `${subjectOf(report)}: ${headlineOf(totals, [], completeness)}${twinsText(report)}`;
 }
 
 export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanSummary {
@@ -70,15 +72,17 @@ export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanS
 
   return {
     subject: subjectOf(report),
-    headline: headlineOf(totals, others, { isComplete, isPartial, isFragment, namesGaps }),
+    headline:
+      headlineOf(totals, others, { isComplete, isPartial, isFragment, namesGaps }) + twinsText(report),
     totals,
     dataLoss: dataLossCounts(changes),
     alerts: [
       ...(isComplete || isFragment || namesGaps ? [] : [incompleteAlert(report)]),
       ...deploymentAlerts(report),
-      ...riskAlerts(changes, risks, isComplete, options, report.stacks),
+      ...riskAlerts(changes, risks, isComplete && !mayOmitDeletions(report), options, report.stacks),
       ...protectionFacts(report.stacks, report.resources).map((fact) => securityAlert("warning", fact)),
       ...(caveat ? [planAlert("prediction", "note", [caveat])] : []),
+      ...(maySkipCallback(changes) ? [planAlert("prediction", "note", fromMarkup(CALLBACK_CAVEAT))] : []),
     ],
     remarks: riskRemarks(quiet ? withoutUntyped(risks) : risks, options),
     ...(unread.length > 0 && { unread }),

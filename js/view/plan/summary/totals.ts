@@ -125,6 +125,12 @@ export function headlineOf(
   return isPartial || namesGaps ? `No known ${changes}${caveat}` : "Incomplete, changes unknown";
 }
 
+/** Qualifies a headline whose counts include plans that may be one plan, printed several times. */
+export function twinsText({ stacks }: Pick<PlainPlan, "stacks">): string {
+  const twins = stacks.filter(({ hasTwin }) => hasTwin).length;
+  return twins === 0 ? "" : ` (includes ${twins} identical plans)`;
+}
+
 /** Whether an output differs only in masks, and the tool does not say that it changes. */
 const isUncompared = (output: Resource): boolean =>
   hasAction(output) &&

@@ -3,6 +3,7 @@
 use super::actions::{ActionIndex, action_named};
 use super::kind::UnreadKind;
 use super::scanner::UnreadScanner;
+use crate::read::excerpt::is_deployment_heading;
 use crate::read::tools::common::failure::has_message;
 use crate::read::tools::common::garbled::is_garbled;
 use crate::read::tools::common::terminal::{strip_ansi, strip_damaged_ansi};
@@ -32,6 +33,9 @@ const REPLACEMENTS: [&str; 5] = [
     "(forces new resource)",
 ];
 
+/// Plan text indents the lines of a value at least this far, as in the `diff_output` of a Helmfile release.
+const VALUE_INDENT: &str = "      ";
+
 const FAILURES: [&str; 2] = ["Planning failed. ", "but then encountered a problem:"];
 
 /// Signs that another run has started, and that it ended without resource changes.
@@ -50,6 +54,8 @@ impl UnreadScanner<'_> {
             }
         } else if cloudformation::text::has_change(line) {
             self.report(UnreadKind::TemplateDiff, span);
+        } else if is_deployment_heading(line) && !line.contains(VALUE_INDENT) {
+            self.report(UnreadKind::ObjectDiff, span);
         } else if let Some(kind) = unquoted_marker(line) {
             self.report(kind, span);
         } else if is_garbled(line) {

@@ -154,3 +154,25 @@ pub fn argo_file(text: &str) -> Option<DiffFile<'_>> {
     let source = if object.is_some() { DiffSource::ArgoCd } else { DiffSource::Other };
     Some(DiffFile { name, header: LineDiffHeader { source, object }, ..DiffFile::default() })
 }
+
+/// Whether a line of a log, after any prefix, heads the changes that `helm diff`, `kubectl diff` or Argo CD finds in an object.
+pub fn is_deployment_heading(line: &str) -> bool {
+    const HELM_ENDINGS: [&str; 8] = [
+        ") has changed:",
+        ") has been added:",
+        ") has been removed:",
+        ") has changed, but diff is empty after suppression.",
+        ") changed ownership:",
+        ") to be added.",
+        ") to be changed.",
+        ") to be removed.",
+    ];
+
+    let line = line.trim_ascii_end();
+    let from = |start: &str| line.find(start).map(|at| &line[at..]);
+    let is_helm = HELM_ENDINGS.iter().any(|ending| line.strip_suffix(ending).and_then(helm_object).is_some());
+    let argo = line.ends_with('=').then(|| from("===== ")).flatten().and_then(argo_file);
+    let kubectl =
+        line.contains("MERGED-").then(|| from("+++ ")).flatten().map(|path| unified_file("", &path[4..]));
+    is_helm || argo.into_iter().chain(kubectl).any(|file| file.kind().is_some_and(is_kind))
+}

@@ -162,10 +162,6 @@ impl<'t> Hunk<'t> {
     pub fn is_of_merge(&self) -> bool {
         self.header.starts_with("@@@")
     }
-
-    pub fn has_plan_row(&self) -> bool {
-        self.lines.iter().any(|line| is_plan_row(line.text))
-    }
 }
 
 pub fn is_json_member(text: &str) -> bool {

@@ -28,11 +28,13 @@ mod split;
 mod strays;
 mod tree;
 
+pub use files::is_deployment_heading;
 pub use order::only_reorders;
-pub use outside::outside_hunks;
+pub use outside::{FileHunks, outside_hunks};
 
 use super::pair::ExcerptPair;
 use crate::read::parsing::have_conflict;
+use crate::read::tools::terraform::formats::HCL;
 use documents::read_documents;
 use hunks::Hunk;
 use json_diff::json::{Limits, ParseFailure, Source};
@@ -50,6 +52,10 @@ pub fn read(source: &Source, limits: Limits) -> Option<Result<ExcerptPair, Parse
     }
 
     let read = read_documents(&diff, Annotations::Drop, source, limits);
+    let is_configuration = |hunk| is_configuration(&diff, hunk);
+    if has_configuration(&diff) && (read.is_err() || diff.hunks.iter().all(is_configuration)) {
+        return Some(Err(ParseFailure::new(source.clone(), HCL.problem(None))));
+    }
     if read.is_err() && !diff.has_header() {
         return None;
     }
@@ -60,17 +66,32 @@ pub fn read(source: &Source, limits: Limits) -> Option<Result<ExcerptPair, Parse
 pub fn outranks_plan_fragment(text: &str) -> bool {
     let lines = plain_lines(text);
     let diff = LineDiff::split(&lines);
-    if diff.has_plan_row {
-        return false;
+    if has_configuration(&diff) {
+        return true;
     }
 
-    let is_evidence = |hunk: &Hunk| {
-        HunkTrees::read(hunk, Annotations::Drop).is_ok_and(|trees| hunk.has_header || trees.is_json)
-    };
-    // A diff header is enough, unless a hunk has rows such as `name = value`. Those are left to the plan
-    // reader, even if they come from a diff of Terraform code.
-    let is_other_diff = diff.has_header() && !diff.hunks.iter().any(Hunk::has_plan_row);
-    is_other_diff || diff.hunks.iter().any(is_evidence)
+    let is_json = |hunk: &Hunk| HunkTrees::read(hunk, Annotations::Drop).is_ok_and(|trees| trees.is_json);
+    !diff.has_plan_row && (diff.has_header() || diff.hunks.iter().any(is_json))
+}
+
+/// Whether a line diff changes Terraform code, which says nothing about what a plan will do.
+pub fn changes_configuration(text: &str) -> bool {
+    has_configuration(&LineDiff::split(&plain_lines(text)))
+}
+
+fn has_configuration(diff: &LineDiff) -> bool {
+    diff.hunks.iter().any(|hunk| is_configuration(diff, hunk))
+}
+
+/// Without the name of its file, a hunk needs a block at the top level. A plan indents those, or puts a symbol before them.
+fn is_configuration(diff: &LineDiff, hunk: &Hunk) -> bool {
+    let name = diff.files[hunk.file].name;
+    if !name.is_empty() {
+        return [".tf", ".tofu", ".tfvars", ".hcl"].iter().any(|extension| name.ends_with(extension));
+    }
+
+    let mut lines = hunk.lines.iter().map(|line| line.text).chain(hunk.heading());
+    hunk.has_header && lines.any(|line| line.starts_with("resource \"") || line.starts_with("module \""))
 }
 
 /// Reads the diff again if the conversion from YAML hid a difference, as between `no` and `"no"`.

@@ -52,6 +52,27 @@ impl OpenHunk {
     }
 }
 
+/// Follows a log line by line, to find the hunks below the `+++` line of a file, as `git diff` prints them.
+#[derive(Default)]
+pub struct FileHunks {
+    /// Whether the last line was a `+++` line, or part of a hunk below one.
+    is_in_file: bool,
+    hunk: Option<OpenHunk>,
+}
+
+impl FileHunks {
+    /// Whether the next line of the log is the content of a file.
+    pub fn contains(&mut self, line: &str) -> bool {
+        if self.hunk.as_mut().is_some_and(|hunk| hunk.take(line)) {
+            return true;
+        }
+
+        self.hunk = if self.is_in_file && line.starts_with("@@ ") { OpenHunk::after(line) } else { None };
+        self.is_in_file = self.hunk.is_some() || line.starts_with("+++ ");
+        self.hunk.is_some()
+    }
+}
+
 /// Returns `None` if the text has no hunk.
 pub fn outside_hunks(text: &str) -> Option<String> {
     if !HINTS.any(text.as_bytes(), &mut |_, _| true) {

@@ -11,6 +11,7 @@ pub mod hidden_members;
 pub mod literal;
 pub mod log;
 pub mod reader;
+pub mod repeats;
 pub mod rule_builder;
 pub mod skipped_keys;
 pub mod terminal;

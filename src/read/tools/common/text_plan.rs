@@ -2,11 +2,12 @@
 
 use super::builder::{DEFAULT_STACK, PlanBuilder};
 use super::extract::with_marks;
-use crate::model::{ChangeValues, Plan, ResourceChange, SideSpans, ToolProfile};
-use crate::schema::{FactLookup, Format, Stack, Tool};
+use crate::model::{ChangeValues, OldObject, Plan, ResourceChange, SideSpans, ToolProfile};
+use crate::schema::{Action, FactLookup, Format, Stack, Tool};
 use indexmap::IndexMap;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Limits, Source};
+use json_diff::sort::Order;
 
 /// The JSON for a value that is known only after apply.
 pub const UNKNOWN: &str = "\"04da6b54-80e4-46f7-96ec-b56ff0331ba9\"";
@@ -91,6 +92,47 @@ impl TextPlan {
         self.changes = builder.changes;
         self.problems.append(&mut builder.problems);
         self.secrets.append(&mut builder.secrets);
+    }
+
+    /// For each stack, a text that is equal if the changes are. It is empty without changes.
+    pub fn digests(&self) -> Vec<String> {
+        let stored = |span: Span| {
+            let [start, end] = [span.start, span.end].map(|at| at.saturating_sub(self.input_length) as usize);
+            self.json.get(start..end).unwrap_or_default()
+        };
+
+        let mut changes = vec![Vec::new(); self.stacks.len()];
+        for change in self.changes.iter().filter(|change| change.stated_action() != Some(Action::NoOp)) {
+            let mut parts = vec![&*change.address, change.stated_action().map_or("", Action::as_str)];
+            parts.push(if change.old_object == OldObject::Managed { "" } else { "retained" });
+            parts.extend(change.deposed.as_deref());
+            parts.extend(change.printed.gaps.listed.keys.iter().map(|(key, _)| key.as_str()));
+            if let ChangeValues::Pair(sides) = &change.values {
+                parts.extend([sides.old, sides.new].map(|side| side.map_or("", stored)));
+            }
+            if let Some(of_stack) = changes.get_mut(change.stack) {
+                of_stack.push(parts.join("\0"));
+            }
+        }
+
+        // Pulumi prints resources in the order in which they finish.
+        changes.iter_mut().for_each(|of_stack| of_stack.order());
+        changes.iter().map(|of_stack| of_stack.join("\n")).collect()
+    }
+
+    /// Removes the flagged stacks with their changes.
+    pub fn drop_stacks(&mut self, is_dropped: &[bool]) {
+        let mut new_indexes = Vec::new();
+        for (stack, is_dropped) in std::mem::take(&mut self.stacks).into_iter().zip(is_dropped) {
+            new_indexes.push((!is_dropped).then_some(self.stacks.len()));
+            self.stacks.extend((!is_dropped).then_some(stack));
+        }
+
+        self.changes.retain_mut(|change| {
+            let Some(&Some(index)) = new_indexes.get(change.stack) else { return false };
+            change.stack = index;
+            true
+        });
     }
 
     fn store(&mut self, json: &str) -> Span {

@@ -30,7 +30,8 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
 
     let is_update = resources.iter().flat_map(|resource| &resource.calls).any(|call| call.is_applied());
     if !is_update && !resources.is_empty() {
-        let message = "the provider log of a preview does not show deletions; `pulumi preview --json` does";
+        let message = "the provider log of a preview does not show deletions; \
+            `pulumi preview --json --show-replacement-steps` does";
         builder.report(Code::PlanDeletions, message, None);
     }
     if resources.iter().any(|resource| has_repeated_diffs(resource)) {

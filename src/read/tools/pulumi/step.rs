@@ -62,6 +62,10 @@ pub fn operation(name: &str) -> Option<(Action, StepRole)> {
     OPS.iter().find(|(op, ..)| *op == name).map(|(_, action, role)| (*action, *role))
 }
 
+/// Pulumi deletes the dependents of a replacement that deletes first. If the program no longer has one, only a replacement step shows that.
+pub const OMITTED_STEPS: &str =
+    "a replacement may also delete dependents that were removed; `--show-replacement-steps` lists them";
+
 /// Field names in previews and in events.
 const NAMES: [(&str, &str); 5] = [
     ("oldState", "old"),
@@ -287,7 +291,12 @@ impl Steps {
     /// Adds a change for each resource and stack output.
     pub fn push_changes(mut self, builder: &mut PlanBuilder) {
         let secrets = std::mem::take(&mut self.secrets);
-        for steps in self.by_object(builder.source) {
+        let objects = self.by_object(builder.source);
+        if objects.iter().any(|steps| may_hide_deletions(steps)) {
+            builder.report(Code::PlanDeletions, OMITTED_STEPS, None);
+        }
+
+        for steps in objects {
             if let Some(step) = steps.iter().find(|step| step.known().is_none()) {
                 let message =
                     format!("`{}` has an unknown operation; inferring the action from its values", step.urn);
@@ -375,6 +384,13 @@ impl Steps {
         }
         keys
     }
+}
+
+/// Whether a replacement lacks its other steps, and is not known to create first.
+fn may_hide_deletions(steps: &[PreviewStep]) -> bool {
+    steps.iter().any(|step| step.op == "replace")
+        && !steps.iter().any(|step| matches!(step.role(), StepRole::New | StepRole::Old))
+        && flagged_order(steps) != Some(ReplaceOrder::CreateFirst)
 }
 
 fn order(steps: &[PreviewStep]) -> Option<ReplaceOrder> {

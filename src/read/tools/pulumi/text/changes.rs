@@ -328,6 +328,9 @@ fn stated(group: &StepGroup) -> Stated {
             }
             Stated { action: Action::Replace, reasons, order: replace_order(parts.map(|step| step.role())) }
         }
+        Action::Delete if group.0.iter().any(|step| step.is_applied) => {
+            Stated { reasons: vec!["applied".to_owned()], ..Stated::of(Action::Delete) }
+        }
         action => Stated::of(action),
     }
 }

@@ -47,6 +47,12 @@ impl<'r, 't> StepGroup<'r, 't> {
         half().any(|step| step.op == "update") && half().all(|step| step.action() != Some(Action::Replace))
     }
 
+    /// Whether this is a replacement without its other steps, whose order is therefore unknown.
+    pub fn lacks_replacement_steps(&self) -> bool {
+        self.0.iter().any(|step| step.op == "replace")
+            && !self.0.iter().any(|step| matches!(step.role(), StepRole::New | StepRole::Old))
+    }
+
     /// Whether the totals count this resource under `op`.
     pub fn is_counted_as(&self, op: &str) -> bool {
         self.0.iter().any(|step| step.op == op || (op == "replace" && step.role() == StepRole::New))

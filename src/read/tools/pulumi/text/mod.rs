@@ -21,8 +21,10 @@ mod values;
 use super::errors::{distrust_protection, protection_problem};
 use super::preview::PARTIAL_PREVIEW;
 use super::profile::PROFILE;
+use super::step::OMITTED_STEPS;
 use super::urn;
 use crate::read::tools::common::log::{LogStream, Prefix};
+use crate::read::tools::common::repeats::{self, RunIdentity};
 use crate::read::tools::common::text_plan::TextPlan;
 use crate::schema::Confidence;
 use grouping::{StepGroup, group_steps};
@@ -98,6 +100,7 @@ pub fn line_prefix(line: &str) -> Prefix<'_> {
 pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
     let mut has_preview = false;
     let mut has_values = false;
+    let mut identities = Vec::new();
 
     for stream in streams {
         let mut stream_runs = runs(&stream.lines);
@@ -117,12 +120,14 @@ pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
             let applied = remaining.next_if(|next| update::performs(next, run));
             has_preview |= run.is_preview();
             has_values |= [run].into_iter().chain(applied).any(|each| !each.blocks.is_empty());
-            read_run(plan, run, applied, stream.name.as_deref());
+            identities.push(identity(run, applied, stream));
+            read_run(plan, run, applied, stream);
         }
     }
 
+    repeats::resolve(plan, &identities);
     if plan.stacks.is_empty() {
-        read_run(plan, &TextRun::default(), None, None);
+        read_run(plan, &TextRun::default(), None, &LogStream { name: None, lines: Vec::new() });
     } else {
         plan.is_past = !has_preview;
     }
@@ -134,13 +139,20 @@ pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
     plan.report(Code::PlanText, message, None);
 }
 
+/// `pulumi up` repeats the preview of an earlier `pulumi preview`. Stacks of different projects can have the same name.
+fn identity(run: &TextRun, applied: Option<&TextRun>, stream: &LogStream) -> RunIdentity {
+    let project = update::stack_resource_name(run);
+    let names = [stream.name.as_deref(), Some(run.command), run.stack, project];
+    let is_apply = applied.is_some() || run.has_prompt;
+    RunIdentity {
+        stack: names.map(|name| name.unwrap_or_default().to_owned()).into(),
+        place: String::new(),
+        is_apply: is_apply && project.is_some(),
+    }
+}
+
 /// `applied` is the update that follows a preview.
-fn read_run<'t>(
-    plan: &mut TextPlan,
-    run: &TextRun<'t>,
-    applied: Option<&TextRun<'t>>,
-    stream_name: Option<&str>,
-) {
+fn read_run<'t>(plan: &mut TextPlan, run: &TextRun<'t>, applied: Option<&TextRun<'t>>, stream: &LogStream) {
     let halves: Vec<&TextRun> = [run].into_iter().chain(applied).collect();
     let from_urn = run
         .blocks
@@ -148,12 +160,20 @@ fn read_run<'t>(
         .find_map(|block| urn::fields(block.urn?))
         .map(|[stack, project, ..]| [project, stack].join("/"));
     let from_banner = halves.iter().find_map(|half| half.stack);
-    let stack = plan.add_stack(from_urn.as_deref().or(from_banner).or(stream_name), &PROFILE);
+    let stack = plan.add_stack(from_urn.as_deref().or(from_banner).or(stream.name.as_deref()), &PROFILE);
 
     let mut groups = group_steps(run);
     if let Some(applied) = applied {
         update::merge(&mut groups, group_steps(applied));
+        if is_complete_update(applied) && !update::may_be_targeted(&stream.lines) {
+            update::drop_unperformed_deletions(&mut groups);
+        }
     }
+    let is_reported = plan.problems.iter().any(|problem| problem.code == Code::PlanDeletions);
+    if !is_reported && may_hide_deletions(run, &groups) {
+        plan.report(Code::PlanDeletions, OMITTED_STEPS, None);
+    }
+
     let first_change = plan.changes.len();
     let mut damage = changes::push_changes(plan, run, &groups, stack);
     let has_refusal = halves.iter().any(|half| !half.protected.is_empty());
@@ -171,6 +191,18 @@ fn read_run<'t>(
             plan.stacks[stack].complete = false;
         }
     }
+}
+
+/// Whether an update has succeeded, and its text shows every deletion that it performed.
+fn is_complete_update(run: &TextRun) -> bool {
+    let groups = group_steps(run);
+    let is_damaged = run.first_damage.is_some() || incompleteness(run, &groups).is_some();
+    run.command == "Updating" && !run.has_failed() && !is_damaged && !may_hide_deletions(run, &groups)
+}
+
+/// Only `--diff` omits such a deletion: the table and the progress lines list it without any option. A fragment has its own note.
+fn may_hide_deletions(run: &TextRun, groups: &[StepGroup]) -> bool {
+    run.is_whole() && run.rows.is_empty() && groups.iter().any(StepGroup::lacks_replacement_steps)
 }
 
 /// Reports why changes may be missing from a run. Returns whether they may. `failure` is the code for an error of Pulumi.

@@ -6,13 +6,15 @@
 //! ```
 //!
 //! Each resource counts once, with its strongest action. So a destruction in either half stops a gate.
-//! If only one half retains an object, both outcomes are listed.
+//! If only one half retains an object, both outcomes are listed. The exception is a previewed deletion that a complete update
+//! does not perform.
 
 use super::grouping::{StepGroup, group_steps};
 use super::heading::TextStep;
 use super::run::TextRun;
 use super::summary::COUNTED;
 use crate::providers::quirks::short_type;
+use crate::read::tools::common::log::LogLine;
 use crate::read::tools::pulumi::stacks::STACK;
 use crate::read::tools::pulumi::step::StepRole;
 use indexmap::IndexMap;
@@ -43,7 +45,7 @@ pub fn performs(run: &TextRun, preview: &TextRun) -> bool {
 }
 
 /// The name of the stack's own resource, which includes the project's.
-fn stack_resource_name<'t>(run: &TextRun<'t>) -> Option<&'t str> {
+pub fn stack_resource_name<'t>(run: &TextRun<'t>) -> Option<&'t str> {
     let mut steps = run.blocks.iter().chain(&run.rows);
     steps
         .find(|step| step.r#type == STACK && !step.name.is_empty())
@@ -80,6 +82,20 @@ pub fn merge<'r, 't>(groups: &mut Vec<StepGroup<'r, 't>>, applied: Vec<StepGroup
             None => groups.push(group),
         }
     }
+}
+
+/// Whether a log shows a command that may have limited its update to some resources.
+pub fn may_be_targeted(lines: &[LogLine]) -> bool {
+    lines.iter().any(|line| {
+        let has_short_option = line.text.contains(" -t ") && line.text.contains("pulumi ");
+        has_short_option || line.text.contains("--target") || line.text.contains("--exclude")
+    })
+}
+
+/// A preview lists a resource as deleted if it skips the `apply()` callback that creates it. Call this after [`merge`], and only if
+/// the update is complete.
+pub fn drop_unperformed_deletions(groups: &mut Vec<StepGroup>) {
+    groups.retain(|group| group.main().op != "delete" || group.0.iter().any(|step| step.is_applied));
 }
 
 /// An update can become a replacement, and the reverse. Beside an update, an old object is a leftover.

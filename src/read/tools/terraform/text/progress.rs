@@ -71,6 +71,31 @@ pub fn is_completion(line: &str) -> bool {
     COMPLETIONS.iter().any(|start| has_message(line, start))
 }
 
+/// Whether only `terraform apply` or `destroy` prints a line.
+pub fn is_of_apply(line: &str) -> bool {
+    const STARTS: [&str; 4] = [
+        "Do you want to perform these actions",
+        "Do you really want to destroy",
+        "Apply complete!",
+        "Destroy complete!",
+    ];
+    STARTS.iter().any(|start| line.starts_with(start))
+}
+
+/// The directory, workspace and variable files that an echoed command selects, as `cd prod` or `terraform -chdir=prod plan` does.
+pub fn place(line: &str) -> Option<String> {
+    const OPTIONS: [&str; 4] = ["-chdir=", "-var-file=", "-state=", "TF_WORKSPACE="];
+    const BEFORE_PLACE: [&str; 5] = ["cd", "pushd", "select", "workspace", "-var-file"];
+
+    let mut previous = "";
+    let places = line.split_ascii_whitespace().filter(|word| {
+        let follows_command = BEFORE_PLACE.contains(&std::mem::replace(&mut previous, *word));
+        follows_command || OPTIONS.iter().any(|option| word.starts_with(option))
+    });
+    let places: Vec<&str> = places.collect();
+    (!places.is_empty()).then(|| places.join(" "))
+}
+
 /// Whether a line starts one of Terraform's own errors.
 pub fn is_error(line: &str) -> bool {
     ["Error: ", "Interrupt received."].iter().any(|start| has_message(line, start))

@@ -4,12 +4,14 @@ use super::progress::{self, StepPhase};
 use crate::model::{OldObject, ResourceChange, Section};
 use crate::read::tools::common::failure::FailureDetector;
 use crate::read::tools::common::log::LogStream;
+use crate::read::tools::common::repeats::{self, RunIdentity};
 use crate::read::tools::common::text_plan::TextPlan;
 use crate::read::tools::terraform::profile::PROFILE;
 use crate::read::tools::terraform::run_summary;
 use crate::read::tools::terraform::unit_list::UnitList;
 use crate::schema::Action;
 use json_diff::diagnostic::{Code, Problem, Span};
+use json_diff::sort::Order;
 
 /// The sections of a plan, in order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -99,6 +101,12 @@ pub struct PlanRun {
     pub has_assumed_update: bool,
     /// The last line that belongs to the run.
     pub span: Span,
+    /// The lines that name each refreshed object with its ID.
+    refreshed: Vec<String>,
+    /// The tracker's `place` when the run started.
+    place: Option<String>,
+    /// Whether it asks for approval, or completes an apply. A plan without changes has no steps to show that.
+    is_apply: bool,
     has_failed: bool,
     /// Whether the heading above the actions was read.
     has_heading: bool,
@@ -118,6 +126,14 @@ impl PlanRun {
     pub fn is_applying(&self) -> bool {
         self.summary.is_some()
             && (self.started != PlanTotals::default() || self.ended != PlanTotals::default())
+    }
+
+    fn take_identity(&mut self) -> RunIdentity {
+        let mut stack = std::mem::take(&mut self.refreshed);
+        stack.order();
+        stack.extend(self.name.clone());
+        let is_apply = self.is_apply || self.is_applying();
+        RunIdentity { stack, place: self.place.take().unwrap_or_default(), is_apply }
     }
 
     /// Why changes may be missing.
@@ -153,6 +169,10 @@ pub struct RunTracker<'p> {
     plan_ends: Vec<u32>,
     /// The number of stacks before the current stream or project.
     first_stack: usize,
+    /// The last sign of the directory, workspace or variables with which commands run.
+    place: String,
+    /// One for each stack.
+    identities: Vec<RunIdentity>,
 }
 
 impl<'p> RunTracker<'p> {
@@ -168,6 +188,8 @@ impl<'p> RunTracker<'p> {
             has_named_plan: false,
             plan_ends: Vec::new(),
             first_stack: 0,
+            place: String::new(),
+            identities: Vec::new(),
         }
     }
 
@@ -190,11 +212,28 @@ impl<'p> RunTracker<'p> {
         }
 
         self.run.stage = self.run.stage.max(stage);
+        if stage > RunStage::Init {
+            self.run.place.get_or_insert_with(|| self.place.clone());
+        }
         let follows_plan = self.plan.stacks.len() > self.first_stack;
         self.unfinished = (self.run.stage == RunStage::Init && follows_plan).then_some(span);
         self.run.has_heading |= stage == RunStage::Actions;
         self.run.has_content |= stage >= RunStage::Drift;
         self.run.span = span;
+    }
+
+    /// Notes what a line outside the plan shows about the stack and the command of a run.
+    pub fn identify(&mut self, line: &str, span: Span) {
+        if line.contains(": Refreshing state...") {
+            self.run.refreshed.push(line.to_owned());
+        } else if progress::is_of_apply(line) {
+            self.run.is_apply = true;
+        } else if line.starts_with("Initializing the backend") {
+            // Each `init` may select another state.
+            self.place = span.start.to_string();
+        } else if let Some(place) = progress::place(line) {
+            self.place = place;
+        }
     }
 
     pub fn add(&mut self, change: ResourceChange, span: Span) {
@@ -279,6 +318,7 @@ impl<'p> RunTracker<'p> {
         if matches!(self.run.stage, RunStage::Legend | RunStage::Actions) {
             self.end_run();
         }
+        self.run.place.get_or_insert_with(|| self.place.clone());
         self.summarize(PlanTotals::default(), span);
         self.run.has_content = true;
     }
@@ -349,7 +389,7 @@ impl<'p> RunTracker<'p> {
         }
     }
 
-    fn add_stack(&mut self, run: PlanRun) {
+    fn add_stack(&mut self, mut run: PlanRun) {
         if let Some((reason, span)) = run.defect() {
             let subject = run.name.as_ref().map(|name| format!(" for `{name}`")).unwrap_or_default();
             let problem =
@@ -360,6 +400,7 @@ impl<'p> RunTracker<'p> {
             }
         }
 
+        self.identities.push(run.take_identity());
         self.has_named_plan |= run.name.is_some();
         self.plan_ends.push(run.span.start);
         let index = self.plan.add_stack(run.name.as_deref(), &PROFILE);
@@ -402,6 +443,7 @@ impl<'p> RunTracker<'p> {
             self.plan.problems.push(problem);
         }
 
+        repeats::resolve(self.plan, &self.identities);
         if found == 0 && self.plan.problems.iter().any(|problem| problem.code == Code::PlanIncomplete) {
             self.plan.add_stack(None, &PROFILE);
         }

@@ -79,6 +79,7 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
         match landmark {
             Landmark::Stage(stage) => {
                 self.runs.enter(stage, span);
+                self.runs.identify(undecorated(&line.text), span);
                 self.margin = indentation(&line.text);
                 self.skip_id(line);
             }

@@ -49,6 +49,7 @@ pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
                 }
             } else if let Some(Landmark::Stage(stage)) = Landmark::parse(&line.text) {
                 runs.enter(stage, line.span());
+                runs.identify(&line.text, line.span());
             } else {
                 wrappers::read_line(&mut runs, line);
             }
@@ -66,7 +67,10 @@ fn message(runs: &mut RunTracker, message: Cursor, span: Span) -> Option<()> {
             runs.run.version = message.text_of("terraform").or_else(|| message.text_of("tofu"));
         }
         "init_output" if runs.run.stage == RunStage::Legend => runs.run.stage = RunStage::Init,
-        "refresh_start" => runs.enter(RunStage::Refresh, span),
+        "refresh_start" => {
+            runs.enter(RunStage::Refresh, span);
+            runs.identify(&message.text_of("@message").unwrap_or_default(), span);
+        }
         kind @ ("planned_change" | "resource_drift") => {
             change(runs, message.get("change")?, kind == "resource_drift", span)?;
         }
@@ -95,6 +99,7 @@ fn change_summary(runs: &mut RunTracker, text: &str, span: Span) -> Option<()> {
     }
 
     runs.check_applied(text, span);
+    runs.identify(text, span);
     Some(())
 }
 

@@ -13,6 +13,7 @@ use json_diff::diagnostic::{Code, Problem};
 pub fn read_line(runs: &mut RunTracker, line: &LogLine) {
     let text = line.text.trim();
     runs.check_applied(text, line.span());
+    runs.identify(text, line.span());
     if runs.units.read_line(text) {
         return;
     }
