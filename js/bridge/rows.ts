@@ -1,6 +1,6 @@
 // The results that src/wasm/rows.rs writes.
 
-import type { Format, ReallyChanges, ResourceFields, Stack, Summary } from "../generated/types.js";
+import type { Format, ReallyChanges, ResourceFields, Stack, SummaryFields } from "../generated/types.js";
 
 /** The JSON text of {@link ResourceFields}. Each parse yields objects that no other resource shares. */
 export type ResourceText = string;
@@ -16,7 +16,7 @@ export type PairReportRow = [
 export type PlanRow = [
   schema: number,
   format: Format,
-  summary: Summary,
+  summary: SummaryFields,
   stacks: Stack[],
   templates: [resource: ResourceText, isUnchanged: boolean][],
   sections: string,

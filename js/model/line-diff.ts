@@ -57,7 +57,7 @@ export function wholeObjectRows(whole: PlainComparison): (object: ComparedObject
   let byObject: Map<string, DiffRow[]> | undefined;
 
   return ({ name, report }) => {
-    if (report.verdict.action !== "create" && report.verdict.action !== "delete") return [];
+    if (report.plain.action !== "create" && report.plain.action !== "delete") return [];
     if (isStreamObject(conclusionOf(report))) return rowsOf(report);
 
     byObject ??= groupBy(rowsOf(whole), ({ path }) => firstSegments(path, 1));

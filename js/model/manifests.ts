@@ -1,17 +1,7 @@
 // Predicates over the reports on two streams of manifests, and on their objects.
 
-import type { Conclusion, Coverage, Diagnostic } from "../generated/types.js";
+import type { Conclusion, Coverage } from "../generated/types.js";
 import { hasReason, pathsWith } from "./conclusion.js";
-import { isStream } from "./line-diff.js";
-import type { PlainReport } from "./report.js";
-
-/** These describe the comparison of the whole lists, which only JSON has. */
-const LIST_DIAGNOSTICS = ["many-resources", "shapes-differ", "shapes-aligned", "wrapper-skipped"];
-
-export const objectDiagnostics = (report: PlainReport): Diagnostic[] =>
-  isStream(report)
-    ? report.diagnostics.filter(({ code }) => !LIST_DIAGNOSTICS.includes(code))
-    : report.diagnostics;
 
 /** Whether a conclusion is about the documents of two streams that are not manifests. They have no verdict. */
 export const isOfStrays = (conclusion: Conclusion): boolean => hasReason(conclusion, "stray-documents");

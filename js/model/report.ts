@@ -20,7 +20,7 @@ import type {
   Stack,
   Stake,
   SuggestedOutcomes,
-  Summary,
+  SummaryFields,
   UnlistedKeys,
   UnlistedKind,
   ValueChange,
@@ -103,15 +103,18 @@ export interface PlainComparison extends ComparedResource {
   readonly schema: number;
   /** The release of whyreplace that made the report. Absent if that was 0.21.0 or earlier. */
   readonly version?: string;
-  /** `"refused"` if a document cannot be read. The verdict is then inconclusive; see `diagnostics`. */
+  /**
+   * `"refused"` if a document cannot be read, or a rule is invalid; see `diagnostics`. Reading `verdict`, `plain`, `suggested`
+   * or `conclusion` then throws.
+   */
   readonly format: "pair" | "refused";
   /** Whether both documents are byte-for-byte identical. */
   readonly identical: boolean;
   /** The first 100 equal values that differ only in notation, such as `2.0` and `2`. Absent if `counts.spelling` is 0. */
   readonly spellings?: ValueChange[];
   /**
-   * Each object or file of a line diff that has several, or each object that differs in two streams of manifests. The other fields
-   * compare all of them as one document.
+   * Each object or file of a line diff that has several, or each object that differs in two streams of manifests. The outcomes
+   * of the whole are those of the gravest. For streams, only the objects have findings and rows.
    */
   readonly objects?: ComparedObject[];
   /** Errors, warnings and notes about the documents, rules and options. */
@@ -124,6 +127,14 @@ export interface ComparedObject {
   readonly name: string;
   /** Its own comparison, redacted with the secrets of the whole input. */
   readonly report: PlainComparison;
+}
+
+/** Resource totals, excluding drift and outputs. */
+export interface Summary extends SummaryFields {
+  /** The replacements that the report calls spurious, or likely spurious. */
+  readonly spuriousReplaces: number;
+  /** The same for updates. */
+  readonly spuriousUpdates: number;
 }
 
 /** One edit or event, with the resources that change because of it. Resources are given by ID. */

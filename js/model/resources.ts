@@ -6,7 +6,7 @@ import { assumedImpact } from "./impact.js";
 import type { PlaceInPlan, PlainComparison, PlainPlan, PlainReport, Resource } from "./report.js";
 
 export const isPlan = <Kind extends PlainReport>(report: Kind): report is Extract<Kind, PlainPlan> =>
-  !("verdict" in report);
+  "resources" in report;
 
 /** Whether the report is a plan, as opposed to a pair of documents or a diff log. */
 export const isWholePlan = <Kind extends PlainReport>(report: Kind): report is Extract<Kind, PlainPlan> =>
@@ -33,19 +33,8 @@ export const spellingsOf = (report: PlainReport): readonly ValueChange[] =>
 
 /** A comparison as a resource. What is made when it is first read still is. */
 function resourceOf(comparison: PlainComparison): Resource {
-  const {
-    schema,
-    format,
-    identical,
-    diagnostics,
-    spellings,
-    objects,
-    summary,
-    resources,
-    drift,
-    outputs,
-    ...fields
-  } = Object.getOwnPropertyDescriptors(comparison);
+  const { schema, version, format, identical, diagnostics, spellings, objects, ...fields } =
+    Object.getOwnPropertyDescriptors(comparison);
   const place: Omit<Pick<Resource, PlaceInPlan>, keyof PlanFields> = {
     id: 0,
     stack: "",

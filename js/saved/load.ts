@@ -4,6 +4,7 @@ import { isLive } from "../bridge/source.js";
 import type { Finding, Group, Suggestion } from "../generated/types.js";
 import { recordBuckets } from "../model/buckets.js";
 import type { ComparedPlans } from "../model/compared-plans.js";
+import { fieldsOfObjects } from "../model/gravest.js";
 import type { ComparedResource, PlainReport, Resource } from "../model/report.js";
 import { isPlan } from "../model/resources.js";
 import { addDisplayNames } from "../model/stacks.js";
@@ -64,7 +65,9 @@ function withConclusions(report: PlainReport): PlainReport {
   if (isLive(report) || report.format === "refused") return report;
   if (!isPlan(report)) {
     const objects = report.objects?.map((object) => ({ ...object, report: concluded(object.report) }));
-    return { ...concluded(report), ...(objects && { objects }) };
+    const whole = { ...concluded(report), ...(objects && { objects }) };
+    // Releases up to 0.21.0 stored the outcomes of comparing all objects as one document.
+    return objects && report.version === undefined ? { ...whole, ...fieldsOfObjects(whole) } : whole;
   }
   return report.format === "diff-log" ? { ...report, resources: report.resources.map(concluded) } : report;
 }

@@ -11,8 +11,10 @@ import type {
   PlainReport,
   PlanCause,
   Resource,
+  Summary,
   Verdict,
 } from "../model/report.js";
+import { isPlan } from "../model/resources.js";
 import { completeReport } from "./load.js";
 import { InvalidReport, migrateReport } from "./migrate.js";
 
@@ -92,6 +94,17 @@ const TYPES: Record<string, string | Record<string, string>> = {
     ...COMPARED,
     diagnostics: "Array<Diagnostic>",
   } satisfies FieldTypes<PlainComparison>,
+  Summary: {
+    ...SHAPES.SummaryFields,
+    spuriousReplaces: "number",
+    spuriousUpdates: "number",
+  } satisfies FieldTypes<Summary>,
+  Unread: {
+    schema: "number",
+    version: "string | undefined",
+    format: "Format",
+    diagnostics: "Array<Diagnostic>",
+  },
   ComparedObject: { name: "string", report: "Comparison" } satisfies FieldTypes<ComparedObject>,
   Plan: {
     schema: "number",
@@ -137,7 +150,8 @@ export function readReport(value: unknown): PlainReport {
   const stored = typeof value === "string" ? parsed(value) : value;
   if (isObject(stored) && "losses" in stored) refused("", "of one plan, not a comparison of two plans");
   const report = migrateReport(stored);
-  return completeReport(read("resources" in report ? "Plan" : "Comparison", report, "") as PlainReport);
+  if (!isPlan(report) && report.format === "refused") return migrateReport(read("Unread", report, ""));
+  return completeReport(read(isPlan(report) ? "Plan" : "Comparison", report, "") as PlainReport);
 }
 
 /** Returns the value if it has the type, or throws an error that names its path. */

@@ -3,7 +3,7 @@
 use super::comparison::{Comparison, ReviewedContent};
 use crate::api::rule_sets::check_rules;
 use crate::model::Plan;
-use crate::pair::{ComparedPair, ExtraInputs, with_objects};
+use crate::pair::{ComparedPair, ExtraInputs, reported_verdict, with_objects};
 use crate::plan::{CacheBudget, PlanSet, ReviewedPlan, summary};
 use crate::providers::facts::with_inferred_types;
 use crate::providers::kubernetes::helm;
@@ -275,7 +275,18 @@ impl Comparison {
             None => None,
         };
         let extra = ExtraInputs { remote: None, ..extra };
-        Comparison::of_compared(Rc::new(with_objects(documents, extra, remote, options)))
+        let pair = with_objects(documents, extra, remote, options);
+        if pair.stated.has_invalid_rules() {
+            return Comparison::refused_for_rules(&pair);
+        }
+        Comparison::of_compared(Rc::new(pair))
+    }
+
+    /// An invalid rule may have been meant to force a replacement, or to hide a value.
+    fn refused_for_rules(ComparedPair { stated, .. }: &ComparedPair) -> Comparison {
+        let mut diagnostics = stated.diagnostics();
+        diagnostics.retain(|each| each.document == Input::Rules);
+        Comparison::refused_with(diagnostics, Some(stated.documents().clone()))
     }
 
     /// The comparison of one of the [objects](Comparison::object_names).
@@ -289,7 +300,8 @@ impl Comparison {
     }
 
     fn of_compared(pair: Rc<ComparedPair>) -> Comparison {
-        let resource = Resource { counts: pair.shown().outcome().counts, ..pair.stated.outcome().clone() };
+        let (counts, verdict) = (pair.shown().outcome().counts, reported_verdict(&pair));
+        let resource = Resource { counts, verdict, ..pair.stated.outcome().clone() };
         let report = Report {
             identical: pair.stated.documents().identical,
             summary: summary(&[&resource]),

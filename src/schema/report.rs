@@ -63,19 +63,14 @@ impl Default for Report {
 /// Resource totals.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
-#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, ts(rename = "SummaryFields"))]
 pub struct Summary {
     /// The number of resources.
     pub resources: u32,
-    /// Resource counts by planned action. All are 0 if the input has values but no planned actions.
+    /// Resource counts by planned action or, for a resource without one, by `verdict` action.
     pub happens: ActionCounts,
     /// Resource counts by `verdict` action.
     pub verdicts: ActionCounts,
-    /// Planned replacements that the rules reduce to an update or a no-op. A report may call more of them spurious, by their
-    /// `reallyChanges`. Uses `plain` if there is no planned action.
-    pub spurious_replaces: u32,
-    /// Planned updates whose verdict is a no-op. Uses `plain` if there is no planned action.
-    pub spurious_updates: u32,
 }
 
 /// Resource counts by action.

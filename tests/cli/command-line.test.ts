@@ -429,14 +429,14 @@ describe("--fail-on", () => {
     expect(run(["old.json", "new.json", "--fail-on", "any"]).code).toBe(1);
   });
 
-  test("a gate that passes on rules without a cost keyword warns", () => {
+  test("rules without a cost for any key of the documents leave the gate undecided", () => {
     const gate = (keyword: string, path = "other") => {
       writeFileSync(join(folder, "costs.json"), JSON.stringify({ "*": { [path]: keyword } }));
       const { code, error } = run(["old.json", "new.json", "--fail-on", "replace", "--rules", "costs.json"]);
       return { code, warns: error.includes("assumes an update") };
     };
-    expect(gate("integer")).toEqual({ code: 0, warns: true });
-    expect(gate("immutable")).toEqual({ code: 0, warns: true });
+    expect(gate("integer")).toEqual({ code: 2, warns: false });
+    expect(gate("immutable")).toEqual({ code: 2, warns: false });
     expect(gate("mutable", "a")).toEqual({ code: 0, warns: false });
   });
 

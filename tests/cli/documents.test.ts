@@ -44,14 +44,16 @@ describe("an inferred type", () => {
     [{ function_name: "b" }, "likely-replace"],
     [{ timeout: 6 }, "likely-update"],
     [{ timeout: "5" }, "likely-no-change"],
-  ])("makes %j a %s, and keeps the released outcomes", (edit, verdict) => {
+  ])("makes %j a %s, which `verdict` calls possible", (edit, verdict) => {
     const pair = [old, { ...old, ...edit }];
     const { conclusion, ...inferred } = reportOf(...pair);
     const untyped = reportOf(...pair, "--no-facts");
     expect(conclusion).toMatchObject({ expected: { verdict }, inferred: { type: "aws_lambda_function" } });
     expect(untyped.conclusion.inferred).toBeUndefined();
-    for (const field of ["plain", "verdict", "suggested", "summary", "coverage", "detailedDiff"] as const)
+    for (const field of ["plain", "suggested", "coverage"] as const)
       expect(inferred[field]).toEqual(untyped[field]);
+    const action = verdict === "likely-replace" ? "replace" : "update";
+    expect(inferred.verdict).toMatchObject({ action, certainty: "possible" });
     const exits = ["replace", "any"].map((condition) => runCli(...pair, "--fail-on", condition).status);
     expect(exits).toEqual([2, 1]);
     expect(runCli(...pair).stdout).toMatchSnapshot();

@@ -91,8 +91,6 @@ fn outcome(file: &Document, case: NodeId) -> Value {
     let mut outcome = json!({
         "format": report.format,
         "identical": report.identical,
-        "spuriousReplaces": report.summary.spurious_replaces,
-        "spuriousUpdates": report.summary.spurious_updates,
         "diagnostics": codes,
         "messages": diagnostics.iter().map(|diagnostic| &diagnostic.message).collect::<Vec<_>>(),
         "at": first.map(|range| format!("{}:{}", range.start.line, range.start.column)),

@@ -95,7 +95,6 @@ fn outcome(comparison: &Comparison) -> Value {
         "format": report.format,
         "stated": counts(&report.summary.happens),
         "decided": counts(&report.summary.verdicts),
-        "spurious": [report.summary.spurious_replaces, report.summary.spurious_updates],
         "diagnostics": diagnostics.iter().map(|diagnostic| diagnostic.code).collect::<Vec<_>>(),
         "messages": diagnostics.iter().map(|diagnostic| &diagnostic.message).collect::<Vec<_>>(),
         "notes": notes,
@@ -144,6 +143,8 @@ fn fault(file: &Document, case: NodeId) -> Option<String> {
         }
         let mut expected =
             serde_json::from_str(file.raw(file.member(expectation, "expect").unwrap())).unwrap();
+        // The package counts these, and its test of the same cases checks them.
+        Value::as_object_mut(&mut expected)?.remove("spurious");
         let outcome = outcome(&comparison);
         let note = missing_note(&mut expected, &outcome);
         let note = note.or_else(|| shown_secret(file, case, &comparison, &outcome));

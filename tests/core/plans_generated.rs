@@ -85,8 +85,6 @@ fn every_replacement_has_its_cause() {
 #[test]
 fn thirty_are_settled_by_rules_and_five_stay() {
     let comparison = plan("spurious-replaces", Some("spurious-replaces.rules"));
-    let summary = &comparison.report().summary;
-    assert_eq!((summary.spurious_replaces, summary.spurious_updates), (30, 0));
     for (name, ..) in CASES {
         let verdict = &named(&comparison, &format!("terraform_data.case[\"{name}\"]")).verdict;
         let expected = if REAL.contains(&name) { Action::Replace } else { Action::NoOp };
@@ -138,8 +136,6 @@ fn every_kind_of_change_is_distinguished() {
         );
         assert_eq!(resource.verdict.reasons, reasons, "{address}");
     }
-    let summary = &comparison.report().summary;
-    assert_eq!((summary.spurious_replaces, summary.spurious_updates), (0, 0));
     let whole = format!("{:?} {:?}", comparison.report(), comparison.diagnostics());
     let resources = comparison.report().resources.iter();
     let findings: Vec<_> = resources.map(|resource| comparison.findings(resource.id)).collect();

@@ -32,7 +32,7 @@ use std::rc::Rc;
 const MAX_CANDIDATES: usize = 3;
 
 pub struct ComparedPair {
-    /// The comparison with what the user has stated. Gates, `plain` and `verdict` use it.
+    /// The comparison with what the user has stated. Gates and `plain` use it, and `verdict` starts from it.
     pub stated: ReviewedPair,
     /// The comparison of each object of a line diff that has several, or of each that differs in two streams.
     pub objects: Vec<NamedComparison>,

@@ -21,10 +21,7 @@ pub fn manifest_reasons(differences: &PairDifferences, expected: &Prediction) ->
         _ => Vec::new(),
     };
 
-    // Helm deletes an object that becomes a hook. Do not say so for an excerpt, which may omit the annotation
-    // that keeps the object.
-    let becomes_hook = old.is_map() && is_hook(new) && differences.excerpt().is_none();
-    if becomes_hook && !is_kept(old) {
+    if is_deleted_by_helm(differences) {
         reasons.push(KeyReason::of_resource(KeyReasonKind::HelmDeletes));
         // Add what the deletion loses, except for a replacement, whose fix already names that data.
         if expected.action != Action::Replace {
@@ -42,6 +39,14 @@ pub fn manifest_reasons(differences: &PairDifferences, expected: &Prediction) ->
         );
     }
     reasons
+}
+
+/// Helm deletes an object that becomes a hook. An excerpt may omit the annotation that keeps the object.
+pub fn is_deleted_by_helm(differences: &PairDifferences) -> bool {
+    let documents = &differences.reviewed.documents;
+    let [old, new] = [&documents.old, &documents.new].map(|document| Cursor::root(document));
+    let is_manifest = differences.facts.is_some_and(|applied| applied.facts.is_manifest);
+    is_manifest && differences.excerpt().is_none() && old.is_map() && is_hook(new) && !is_kept(old)
 }
 
 /// Whether an object of a stream is replaced, but not according to the facts. A rule may also repeat a fact.

@@ -20,6 +20,7 @@
 //! 9. `reasons` writes `reasons`, with those of `embedded`, `line_diff`, `manifest`, `observations` and
 //!    `revision`. `assumed` adds the keys that are only assumed to be mutable.
 //! 10. `effects` writes the `effect` of each row.
+//! 11. `reported` qualifies the report's `verdict` by the predictions.
 //!
 //! The next stage, `pair::fix`, adds the fix. If the input has several objects, `objects` compares each
 //! by itself, and `pairing` tells a gate how they were paired.
@@ -42,6 +43,7 @@ mod open_keys;
 mod pairing;
 mod reasons;
 mod references;
+mod reported;
 mod response;
 mod revision;
 mod trials;
@@ -57,6 +59,7 @@ pub use manifest::data_of_object;
 pub use objects::{stream_reasons, with_objects};
 pub use pairing::{StreamPairing, stream_pairing};
 pub use references::gains_reference;
+pub use reported::reported_verdict;
 pub use revision::is_new_revision;
 pub use verdict::predict;
 pub use whole_values::WholeValue;

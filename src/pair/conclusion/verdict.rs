@@ -35,6 +35,11 @@ pub fn predict(differences: &PairDifferences, blamed: &PairDifferences) -> Concl
     Conclusion { reasons, ..conclusion }
 }
 
+/// The same predictions, without the trials that only narrow their paths.
+pub(super) fn predict_outcomes(differences: &PairDifferences) -> Conclusion {
+    predictions(differences, if_service_sets_keys(differences, open_keys(differences)))
+}
+
 /// Drops the paths that trials have cleared, unless that would leave a replacement without a cause.
 fn keep_blamed_paths(prediction: &mut Prediction, blamed: &PairDifferences) {
     if !matches!(prediction.verdict, PredictedVerdict::Replace | PredictedVerdict::LikelyReplace) {

@@ -3,6 +3,7 @@
 mod coverage;
 mod excerpt;
 mod object_rules;
+mod tool_equalities;
 mod top_level_keys;
 mod unused_rules;
 mod update_body;
@@ -40,7 +41,8 @@ use object_rules::{is_used_in_stream, with_object_rules, with_stream_secrets};
 use resource_diff::mistakes::{RuleUsage, rule_mistakes};
 use resource_diff::rules::{Cost, Rule, Rules, Scope, Term, Word};
 use std::rc::Rc;
-use unused_rules::unused_notes;
+use tool_equalities::displaced_equalities;
+use unused_rules::{rules_only_in_strings, unused_notes};
 use update_body::{UpdateMask, update_body};
 
 /// Optional inputs of a comparison, as JSON.
@@ -194,6 +196,11 @@ impl ReviewedPair {
         &self.outcome
     }
 
+    /// Whether the user's rules have an error.
+    pub fn has_invalid_rules(&self) -> bool {
+        self.rules.rules.are_faulty
+    }
+
     pub fn facts(&self) -> Option<&AppliedFacts> {
         self.facts.as_ref()
     }
@@ -212,7 +219,7 @@ impl ReviewedPair {
     }
 
     /// Whether the user's rules or options give a key at least this cost. If no type is stated, at least one
-    /// such rule must match a key, because the rules may have been written for another resource.
+    /// such rule must match a key, if only inside a string, because the rules may have been written for another resource.
     pub fn has_rules_from(&self, lowest: Cost) -> bool {
         let decision = self.resource.decision();
         if !decision.has_rules_from(lowest) {
@@ -226,9 +233,11 @@ impl ReviewedPair {
         }
 
         let is_cost = |rule: &&Rc<Rule>| rule.is_users_cost_from(lowest);
-        let unused = RuleUsage::new(&decision.sites.differences, &self.resource.documents.new).unused;
-        decision.sites.differences.rules().rules().iter().filter(is_cost).count()
-            > unused.iter().filter(is_cost).count()
+        let (rules, Documents { old, new, .. }) =
+            (decision.sites.differences.rules(), &self.resource.documents);
+        let unused = RuleUsage::new(&decision.sites.differences, new).unused;
+        rules.rules().iter().filter(is_cost).count() > unused.iter().filter(is_cost).count()
+            || rules_only_in_strings(rules, [old, new]).iter().any(|rule| is_cost(&rule))
     }
 
     /// Whether no type is given, and neither a `Diff` response nor a remote state determines the action.
@@ -258,7 +267,11 @@ impl ReviewedPair {
 
     /// The rules that provider facts add to the user's.
     pub fn fact_rules(&self) -> Vec<WrittenRule> {
-        let rules = self.resource.decision().sites.differences.rules().rules().iter();
+        // Those before the user's rules override them, for these values only.
+        let rules = self.resource.decision().sites.differences.rules().rules();
+        let overriding =
+            rules.iter().position(|rule| rule.source.is_none()).filter(|_| self.rules.rules.have_equality());
+        let rules = rules[overriding.unwrap_or(0)..].iter();
         // Omit conditional costs: they apply to these values only, so they cannot be reused as rules.
         let forced: Vec<&Path> = self.facts.iter().flat_map(AppliedFacts::forced_by_condition).collect();
         let is_conditional = |rule: &Rule| {
@@ -449,7 +462,12 @@ fn with_provider_rules(
     let is_type_uncertain = facts.is_none() || inference.is_some();
 
     if let Some(applied) = facts {
-        rules = with_fact_rules(&rules, applied, &documents, inference, scope);
+        let of_facts = rules_of_facts(&rules, applied, &documents, inference, scope);
+        let displaced = displaced_equalities(&rules, &of_facts, aligned.documents.clone(), options);
+        rules = combined_rules(&rules, of_facts);
+        if !displaced.is_empty() {
+            rules = Rc::new(rules.overridden_by(displaced));
+        }
     }
     if is_type_uncertain && let Some(lookup) = &options.facts {
         rules = with_fitting_secrets(rules, lookup, &documents);
@@ -504,13 +522,13 @@ impl FactScope {
 }
 
 /// Adds the rules derived from provider facts.
-fn with_fact_rules(
+fn rules_of_facts(
     rules: &Rules,
     applied: &mut AppliedFacts,
     documents: &[&Document],
     inference: Option<Inference>,
     scope: FactScope,
-) -> Rc<Rules> {
+) -> Vec<Rc<Rule>> {
     let mut of_facts = applied.apply(documents, rules);
     if let Some(inference) = inference {
         inference.unsettled.withdraw_from(&mut of_facts, &applied.facts);
@@ -524,7 +542,7 @@ fn with_fact_rules(
             }
         }
     }
-    combined_rules(rules, of_facts)
+    of_facts
 }
 
 /// Warns if a type is given without rules or provider facts, since the caller probably expects it to be recognized.

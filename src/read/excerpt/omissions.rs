@@ -8,7 +8,7 @@ use crate::read::parsing::literal::tokens;
 use crate::read::parsing::{self, ELLIPSIS_KEY};
 use crate::read::tools::common::edit::TextEdit;
 use json_diff::diagnostic::{Code, Problem, Span};
-use json_diff::json::{Document, Limits, NodeKind, quoted};
+use json_diff::json::{Document, Limits, NodeKind, Source, quoted};
 use json_diff::pulumi_value::{self, OMITTED};
 use json_diff::sort::{Gather, Order};
 use resource_diff::syntax::cursor::Cursor;
@@ -48,11 +48,63 @@ pub fn is_omitted(value: Cursor) -> bool {
 }
 
 pub fn mark_omitted(documents: [Document; 2], limits: Limits) -> [Document; 2] {
-    let [old, new] = &documents;
-    let marked = [(old, new), (new, old)].map(|(own, other)| with_omitted(own, other, limits));
+    if !documents.iter().any(has_ellipsis) {
+        return documents;
+    }
 
-    let ([old, new], [marked_old, marked_new]) = (documents, marked);
-    [marked_old.unwrap_or(old), marked_new.unwrap_or(new)]
+    let marked = edit_both(documents, |own, other| with_omitted(own, other, limits));
+    edit_both(marked, |own, other| without_shared_gaps(own, other, limits))
+}
+
+/// Edits each document in view of the other. `None` leaves one as it is.
+fn edit_both(
+    documents: [Document; 2],
+    edit: impl Fn(&Document, &Document) -> Option<Document>,
+) -> [Document; 2] {
+    let [old, new] = documents;
+    let (edited_old, edited_new) = (edit(&old, &new), edit(&new, &old));
+    [edited_old.unwrap_or(old), edited_new.unwrap_or(new)]
+}
+
+/// Removes the elements that both sides of a list omit, because they are no difference.
+fn without_shared_gaps(own: &Document, other: &Document, limits: Limits) -> Option<Document> {
+    let mut removals = Vec::new();
+    for [own, other] in counterparts([own, other]) {
+        add_shared_gaps(own, other, MAX_DEPTH, &mut removals);
+    }
+    if removals.is_empty() {
+        return None;
+    }
+
+    removals.order_by_key(|(range, _)| range.start);
+    reread(own, &edited_source(own.source(), &removals), limits)
+}
+
+/// Like an object, a list keeps its gap if it has nothing else.
+fn add_shared_gaps(own: Cursor, other: Cursor, depth: usize, removals: &mut Vec<TextEdit>) {
+    if depth == 0 || own.kind() != other.kind() {
+        return;
+    }
+    let members: BTreeMap<String, Cursor> = other.members().gather();
+    for (key, value) in own.members() {
+        if let Some(counterpart) = members.get(&key) {
+            add_shared_gaps(value, *counterpart, depth - 1, removals);
+        }
+    }
+
+    let pairs: Vec<(Cursor, Cursor)> = own.elements().zip(other.elements()).collect();
+    let is_gap = |(own, other): &(Cursor, Cursor)| is_omitted(*own) && is_omitted(*other);
+    let Some(first_kept) = pairs.iter().position(|pair| !is_gap(pair)) else { return };
+    if first_kept > 0 {
+        removals.push((pairs[0].0.range().start..pairs[first_kept].0.range().start, ""));
+    }
+    for (index, pair) in pairs.iter().enumerate().skip(first_kept) {
+        if is_gap(pair) {
+            removals.push((pairs[index - 1].0.range().end..pair.0.range().end, ""));
+        } else {
+            add_shared_gaps(pair.0, pair.1, depth - 1, removals);
+        }
+    }
 }
 
 /// `None` if the document has no `...`.
@@ -67,15 +119,19 @@ fn with_omitted(own: &Document, other: &Document, limits: Limits) -> Option<Docu
     }
     insertions.order_by_key(|(range, _)| range.start);
 
-    // Drop the warning on each `...`, which the excerpt's note replaces, and duplicate keys, which the parser
-    // finds again. Keep the other problems without their spans, which the insertions would make wrong.
-    let is_kept = |problem: &&Problem| !matches!(problem.code, Code::DuplicateKey | Code::ValueOmitted);
-    let problems = own.problems().iter().filter(is_kept).map(|each| Problem { span: None, ..each.clone() });
-
     let source = edited_source(own.source(), &insertions);
-    let source = edited_source(&source, &ellipsis_removals(source.text()));
-    let marked = pulumi_value::read_part(&source, source.whole(), limits).ok()?;
-    Some(marked.with_problems(problems.collect()))
+    reread(own, &edited_source(&source, &ellipsis_removals(source.text())), limits)
+}
+
+fn reread(original: &Document, edited: &Source, limits: Limits) -> Option<Document> {
+    // Drop the warning on each `...`, which the excerpt's note replaces, and duplicate keys, which the parser
+    // finds again. Keep the other problems without their spans, which the edits would make wrong.
+    let is_kept = |problem: &&Problem| !matches!(problem.code, Code::DuplicateKey | Code::ValueOmitted);
+    let problems =
+        original.problems().iter().filter(is_kept).map(|each| Problem { span: None, ..each.clone() });
+
+    let document = pulumi_value::read_part(edited, edited.whole(), limits).ok()?;
+    Some(document.with_problems(problems.collect()))
 }
 
 /// The values that describe the same thing: the paired objects of two streams, or else the documents.

@@ -77,7 +77,7 @@ describe("the corpus through the packed package", () => {
 
 function check(each: Case) {
   // Spurious changes are counted only in plans.
-  const { changed, spuriousReplaces, spuriousUpdates, ...expected } = each.expect;
+  const { changed, ...expected } = each.expect;
   const report =
     each.plan === undefined
       ? whyreplace.compare(each.old, each.now, optionsOf(each))
@@ -111,7 +111,7 @@ function optionsOf({ options, rules, providerDiff, updateOutputs, remote }: Case
 
 /** Every field that a case can assert, in the format of the case files. */
 function told(report: Comparison | Plan) {
-  const resource = "resources" in report ? report.resources[0] : report;
+  const resource = "resources" in report ? report.resources[0] : report.format === "pair" && report;
   const start = report.diagnostics[0]?.range?.start;
   return {
     format: report.format,
@@ -512,18 +512,15 @@ describe("reports", () => {
     expect(second.findings[0]?.class).toBe("spurious");
   });
 
-  test("of unreadable input are inconclusive, and do not throw", () => {
+  test("of unreadable input have diagnostics, and no outcome", () => {
     const refused = whyreplace.compare('{"a": 1', now, { type: "topic" });
-    const open = { action: "replace", atLeast: "no-op", certainty: "possible", replaces: [] };
     for (const report of [refused, refused.decide(), refused.toJSON()]) {
-      expect(report).toMatchObject({ format: "refused", identical: false, plain: open, verdict: open });
-      expect(report).toMatchObject({ suggested: { certain: open, likely: open }, reallyChanges: "unknown" });
-      expect([report.findings, report.groups, report.verdict.detailedDiff]).toEqual([[], [], []]);
+      expect(report).toMatchObject({ format: "refused", identical: false, findings: [], groups: [] });
       expect(report.diagnostics[0]).toMatchObject({ severity: "error", document: "old" });
     }
+    for (const name of ["verdict", "plain", "suggested", "conclusion"] as const)
+      expect(() => refused[name]).toThrow("see the diagnostics");
     expect([refused.detail(0), refused.keys("unchanged").total]).toEqual([null, 0]);
-    const read = Object.keys(whyreplace.compare(old, now)).sort();
-    expect(Object.keys(refused).sort()).toEqual(read);
   });
 
   test("of two stack exports are plans", () => {
@@ -593,14 +590,12 @@ describe("reports", () => {
     expect(whyreplace.compare(null, now).changedProperties).toEqual([]);
     expect(whyreplace.compare(before, before).changedProperties).toEqual([]);
     expect(() => whyreplace.compare("{", after).changedProperties).toThrow("see the diagnostics");
-    // An invalid rule never requests a replacement.
     const misspelt = whyreplace.compare(
       { a: 1, b: 1 },
       { a: 2, b: 1 },
       { rules: { "*": { a: "imutable" } } },
     );
-    expect([misspelt.changedProperties[0]?.action, misspelt.verdict.replaces]).toEqual(["update", []]);
-    expect(misspelt.verdict.detailedDiff).toMatchObject([{ path: "a", kind: "update" }]);
+    expect(() => misspelt.changedProperties).toThrow("see the diagnostics");
   });
 
   test("list changed properties against the remote state if it is given", () => {

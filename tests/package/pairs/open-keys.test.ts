@@ -98,7 +98,8 @@ test("open keys count as removed, but do not raise the weakest action", () => {
     compare(LOG_GROUP, { RetentionInDays: 7 }, { ...AS_LOG_GROUP, oldIs }),
   );
 
-  expect([open?.plain, open?.verdict]).toEqual([removed?.plain, removed?.verdict]);
+  expect(open?.plain).toEqual(removed?.plain);
+  expect(open?.verdict).toEqual({ ...removed?.verdict, atLeast: "no-op", certainty: "possible" });
   expect(open?.conclusion).toMatchObject({
     expected: { verdict: "likely-replace", action: "replace", atLeast: "no-op", certainty: "possible" },
     open: { expected: { action: "no-op" }, mayLoseData: true },

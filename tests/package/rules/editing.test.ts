@@ -57,9 +57,9 @@ test("a malformed rule of an unwanted type does not matter", () => {
   expect(JSON.parse(mergeRules("{}", [other], ["topic"]))).toEqual(rules);
 });
 
-test("half-typed rules are kept, and the verdict assumes the worst", () => {
+test("half-typed rules are kept, and give no verdict", () => {
   const halfTyped = '{"topic": {"name": "immu';
   expect(setWords(halfTyped, "topic", "size", ["integer"])).toBe(halfTyped);
   expect(mergeRules(halfTyped, [rules])).toBe(halfTyped);
-  expect(compare({ name: "a" }, { name: "b" }, { rules: halfTyped }).verdict.action).toBe("replace");
+  expect(compare({ name: "a" }, { name: "b" }, { rules: halfTyped }).format).toBe("refused");
 });

@@ -224,15 +224,20 @@ impl Rules {
     /// Prepends `others`, which override rules with the same pattern.
     #[must_use]
     pub fn behind(&self, others: impl IntoIterator<Item = (Path, Vec<Term>)>) -> Rules {
+        let rule = |(pattern, words)| Rc::new(Rule::new(pattern, words, Span::default()));
+        self.overridden_by(others.into_iter().map(rule).collect())
+    }
+
+    /// Like [`Self::behind`], for whole rules.
+    #[must_use]
+    pub fn overridden_by(&self, others: Vec<Rc<Rule>>) -> Rules {
         let mut rules = Rules {
             is_of_type: self.is_of_type,
             are_faulty: self.are_faulty,
             faulty_paths: self.faulty_paths.clone(),
             ..Rules::default()
         };
-        let others =
-            others.into_iter().map(|(pattern, words)| Rc::new(Rule::new(pattern, words, Span::default())));
-        for rule in others.chain(self.all.iter().cloned()) {
+        for rule in others.into_iter().chain(self.all.iter().cloned()) {
             rules.push(rule);
         }
         rules.own = rules.all.len() - self.all.len() + self.own;

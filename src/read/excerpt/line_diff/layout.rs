@@ -73,10 +73,7 @@ impl HunkLayout {
         let mut of_files = [NodeMembers::new(), NodeMembers::new()];
         for ParsedFile { file, key, hunks, .. } in read {
             let sides = layout.place(file, hunks.clone(), &[Step::Key(key.clone())]);
-            // Keep an empty object for the absent side of an Argo CD object, so that an added or deleted one
-            // is reported member by member, at the same paths as in earlier releases.
-            let absent_side = if file.header.source == DiffSource::ArgoCd { None } else { file.absent_side };
-            for (members, side) in of_files.iter_mut().zip(existing(sides, absent_side)) {
+            for (members, side) in of_files.iter_mut().zip(existing(sides, file.absent_side)) {
                 if let Some(side) = side {
                     members.insert(key.clone(), side);
                 }

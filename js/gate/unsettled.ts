@@ -1,0 +1,80 @@
+// Stops a gate on replacements from passing beneath a printed replacement, or beneath UPDATE OR REPLACE.
+//
+// | The report prints | The gate still passes if |
+// |---|---|
+// | A replacement | No tool is known, and the rules make the values equal. They then describe the provider. |
+// | UPDATE OR REPLACE, for a key that nothing lists | The rule set is empty, which asks for that assumption. |
+// | UPDATE OR REPLACE, for a manifest | The key is conditional, or the kind has no schema. The server destroys nothing there. |
+
+import { rulesIn } from "../bridge/rules.js";
+import { decidedOutcome, hasCostRules, hasRules, rulesOf } from "../bridge/source.js";
+import { hasReason, lacksSchema } from "../model/conclusion.js";
+import type { GateReason } from "../model/gate.js";
+import type { Comparison, Report, Resource } from "../model/report.js";
+import { isPlan } from "../model/resources.js";
+import { aboutData, aboutReplacements } from "./conditions.js";
+import { type GateRequest, isAssumedUpdate, reason } from "./obstacles.js";
+
+/** `unapproved` are the resources in the gate's scope that no allow entry covers. Without rules, `unknownCosts` applies. */
+export function unsettledReplacement(
+  report: Report,
+  unapproved: readonly Resource[],
+  { failOn, name }: GateRequest,
+): GateReason[] {
+  const condition = aboutReplacements(failOn) ?? aboutData(failOn);
+  if (condition === undefined || !hasRules(report)) return [];
+
+  const cause = isPlan(report) ? doubtOfEntries(report, unapproved) : doubtOfPair(report);
+  return cause
+    ? [reason("unknown-cost", `${name("failOn", condition)} cannot decide, because ${cause}`)]
+    : [];
+}
+
+const UNCLASSIFIED =
+  "no rule says whether a changed key forces replacement. Mark it `mutable` or `immutable`.";
+
+function doubtOfEntries(plan: Report, resources: readonly Resource[]): string | undefined {
+  const isOpen = resources.some((each) => isAssumedUpdate(each) && !hasCostRules(each));
+  return isOpen && !hasEmptyRules(plan) ? UNCLASSIFIED : undefined;
+}
+
+function doubtOfPair(report: Comparison): string | undefined {
+  const { expected, open, inferred, candidates } = report.conclusion;
+  const { verdict } = open?.expected ?? expected;
+  const { action } = decidedOutcome(report);
+  const isInferred = (inferred ?? candidates) !== undefined;
+  const isToolKnown = isInferred || report.coverage.source !== null;
+
+  if (verdict === "replace" || verdict === "likely-replace") {
+    if (isInferred)
+      return "the type that the keys fit makes a replacement likely. State the type, or mark the key `mutable`.";
+    if (action === "replace") return "the provider's response contradicts a rule that forces replacement.";
+    return isToolKnown
+      ? "only your rules avoid the replacement, and the tool does not read them."
+      : undefined;
+  }
+
+  const isEqualByRules = !isToolKnown && action === "no-op";
+  return verdict === "update-or-replace" && !isEqualByRules && !mayAssumeUpdate(report)
+    ? UNCLASSIFIED
+    : undefined;
+}
+
+function mayAssumeUpdate(report: Comparison): boolean {
+  const { conclusion, happens } = report;
+  const { conditional, unlisted, source, hasCostRules } = conclusion.inferred ?? report.coverage;
+  if (happens !== null) return true;
+
+  if (conclusion.tool === "kubernetes") {
+    const hasUnlistedKey = source !== null && !lacksSchema(conclusion) && unlisted.length > 0;
+    return !hasUnlistedKey || hasCostRules || hasEmptyRules(report);
+  }
+
+  const isUnmatched = hasReason(conclusion, "unmatched") || hasReason(conclusion, "respelled");
+  return conditional.length === 0 && !isUnmatched && hasEmptyRules(report);
+}
+
+function hasEmptyRules(report: Report): boolean {
+  const rules = rulesOf(report);
+  return rules !== undefined && rulesIn(rules)?.every((type) => type.rules.length === 0) === true;
+}

@@ -1,0 +1,81 @@
+// The fields of a report on several objects that come from those objects.
+
+import type { Conclusion, Counts, Diagnostic, Prediction } from "../generated/types.js";
+import { sumBy } from "../text/collections.js";
+import { conclusionOf, isExcerpt } from "./conclusion.js";
+import { isStream, objectsOf } from "./line-diff.js";
+import type { PlainComparison, Verdict } from "./report.js";
+import { actionRank } from "./verdict.js";
+
+/** These describe two streams as lists, which no report compares. */
+const LIST_DIAGNOSTICS: readonly Diagnostic["code"][] = [
+  "many-resources",
+  "shapes-differ",
+  "shapes-aligned",
+  "wrapper-skipped",
+];
+
+const NO_CHANGE = { action: "no-op", atLeast: "no-op", certainty: "definite" } as const;
+
+/** The outcomes of the gravest object. A stream also loses its differences by position, which a line diff keeps for its paths. */
+export function fieldsOfObjects(whole: PlainComparison): Partial<PlainComparison> {
+  const objects = objectsOf(whole).map(({ report }) => report);
+  const [gravest] = [...objects].sort((a, b) => gravity(b) - gravity(a));
+  const outcomes = gravest ? outcomesOf(whole, gravest) : withoutChanges(whole);
+  if (!isStream(whole)) return outcomes;
+
+  const total = (name: string) => [name, sumBy(objects, ({ counts }) => counts[name as keyof Counts])];
+  return {
+    ...outcomes,
+    conclusion: { ...outcomes.conclusion, fix: null },
+    counts: Object.fromEntries(Object.keys(whole.counts).map(total)) as Counts,
+    updateBody: null,
+    reallyChanges: gravest?.reallyChanges ?? "no",
+    findings: [],
+    groups: [],
+    rows: [],
+    diagnostics: whole.diagnostics.filter(({ code }) => !LIST_DIAGNOSTICS.includes(code)),
+  };
+}
+
+/** Within one action, a certain outcome is graver than a rejection, and that than any other. */
+function gravity(object: PlainComparison): number {
+  const { action, certainty } = object.verdict;
+  const isRejected = conclusionOf(object).expected.verdict === "rejected";
+  return 3 * actionRank(action) + (certainty === "definite" ? 2 : Number(isRejected));
+}
+
+type WholeOutcomes = Pick<PlainComparison, "verdict" | "plain" | "suggested"> & { conclusion: Conclusion };
+
+function outcomesOf(whole: PlainComparison, gravest: PlainComparison): WholeOutcomes {
+  const { verdict, plain, suggested } = gravest;
+  const { expected, normalized, withRules } = conclusionOf(gravest);
+  const conclusion = { ...conclusionOf(whole), expected: noCalmer(expected, verdict), normalized, withRules };
+  return { verdict: { ...verdict }, plain, suggested, conclusion };
+}
+
+/** A rejected object, or one that Helm deletes, has only an update in its own prediction. */
+function noCalmer(prediction: Prediction, { action, atLeast, certainty }: Verdict): Prediction {
+  const isCalmer = actionRank(prediction.action) < actionRank(action);
+  return isCalmer ? { ...prediction, action, atLeast, certainty } : prediction;
+}
+
+/** No object differs, although the streams may list them in another order. */
+function withoutChanges(whole: PlainComparison): WholeOutcomes {
+  const conclusion = conclusionOf(whole);
+  const isPartial = isExcerpt(conclusion);
+  const certainty = isPartial ? "possible" : "definite";
+  const outcome = { ...NO_CHANGE, certainty, replaces: [] } satisfies Partial<Verdict>;
+  const expected: Prediction = {
+    ...NO_CHANGE,
+    verdict: isPartial ? "likely-no-change" : "no-change",
+    paths: [],
+    isAssumed: isPartial,
+  };
+  return {
+    verdict: { ...whole.verdict, ...outcome, changes: false, deleteBeforeReplace: false, detailedDiff: [] },
+    plain: outcome,
+    suggested: { certain: outcome, likely: outcome },
+    conclusion: { ...conclusion, expected, normalized: expected, withRules: null },
+  };
+}
