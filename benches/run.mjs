@@ -6,7 +6,7 @@ import { BUILD_ALL, BUILD_PACKAGE, node, runTask } from "../scripts/tasks.mjs";
 
 /** @typedef {import("../scripts/tasks.mjs").Command} Command */
 
-const INSTALL_PEERS = /** @type {Command} */ ([...npm(), "install", "--prefix", "benches", "--silent"]);
+const INSTALL_PEERS = [...npm(), "install", "--prefix", "benches", "--silent"];
 
 /** @type {(name: string) => Command} */
 const bench = (name) => node(`benches/${name}.mjs`);

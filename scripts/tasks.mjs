@@ -3,7 +3,7 @@
 
 import { run } from "./process.mjs";
 
-/** @typedef {[program: string, ...args: string[]]} Command */
+/** @typedef {string[]} Command A program and its arguments. */
 
 /** @type {(...args: string[]) => Command} */
 export const node = (...args) => [process.execPath, ...args];
@@ -24,7 +24,7 @@ export function runTask(script, tasks, [name = "", ...more]) {
     throw new Error(`usage: npm run ${script} -- NAME [ARGS]\nNames: ${Object.keys(tasks).join(", ")}`);
 
   for (const command of commands) {
-    const [program, ...args] = command;
+    const [program = "", ...args] = command;
     run(program, command === commands.at(-1) ? [...args, ...more] : args);
   }
 }

@@ -13,6 +13,7 @@ import { derivedConclusion } from "./conclusion.js";
 import { rowsWithEffects } from "./effects.js";
 import { withStandingRisks } from "./latest-values.js";
 import { checkSchema, migrateReport, migrateResource } from "./migrate.js";
+import { withParents } from "./parents.js";
 import { withClassifications } from "./templates.js";
 
 /** @throws InvalidReport for a malformed report, RangeError for a newer schema. */
@@ -51,10 +52,8 @@ export function completeReport(migrated: PlainReport): PlainReport {
   const report = withConclusions(migrated);
   if (!isPlan(report) || isLive(report)) return report;
 
-  const plan =
-    report.version === undefined
-      ? withStandingRisks(withClassifications(report))
-      : withClassifications(report);
+  const classified = withClassifications(report);
+  const plan = report.version === undefined ? withParents(withStandingRisks(classified)) : classified;
   addDisplayNames(plan);
   recordBuckets(plan.resources);
   return plan;

@@ -47,9 +47,6 @@ export function treeOrder(resources: readonly Resource[], group: ChangeGroup): R
   return [...positions.values()];
 }
 
-/** Reports from earlier releases have no parents, and name only the root. */
 function sourcesOf(resource: Resource, { lookup }: ChangeGroup): Resource[] {
-  const { parents, causedBy } = resource;
-  const addresses = parents.length === 0 && causedBy ? [causedBy.address] : parents.map(({ from }) => from);
-  return addresses.flatMap((address) => throughReads(lookup(resource, address), lookup));
+  return resource.parents.flatMap(({ from }) => throughReads(lookup(resource, from), lookup));
 }

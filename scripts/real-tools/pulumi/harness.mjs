@@ -1,5 +1,5 @@
 // @ts-check
-// The harness of one part of `npm run test:pulumi`. A part is a folder with a `check.mjs`:
+// The harness of one part of `npm run check -- pulumi`. A part is a folder with a `check.mjs`:
 //
 //   export async function check(harness) {
 //     const project = harness.project();
