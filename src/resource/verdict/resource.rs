@@ -20,7 +20,7 @@ use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Dialect};
 use json_diff::path::{Path, PathSyntax};
 use json_diff::sort::Order;
-use resource_diff::Drift;
+use resource_diff::LiveDrift;
 use resource_diff::compare::{Differences, OldRole, OptionPaths};
 use resource_diff::decide::{ChangeEffect, DecidedSites, OutcomeBuilder, SiteContext, SiteDecision};
 use resource_diff::rules::{Cost, Flag, Rules};
@@ -43,7 +43,7 @@ pub struct ResourceDecision {
     /// Where plan and values disagree.
     pub mismatch: PlanMismatch,
     /// Where an entry's live object differs from its new inputs.
-    pub drift: Drift,
+    pub drift: LiveDrift,
     /// Whether the differences that the rules settle are no findings.
     hides_settled: bool,
     minimum: MinimumAction,
@@ -117,7 +117,7 @@ impl ResourceDecision {
             spelling: found.spelling,
             plan_metadata,
             mismatch: PlanMismatch::default(),
-            drift: Drift::default(),
+            drift: LiveDrift::default(),
             hides_settled: false,
             minimum: MinimumAction::default(),
             plain: OutcomeBuilder::default(),

@@ -27,6 +27,7 @@ mod path_rules;
 mod pattern_walk;
 mod recompare;
 mod scope;
+mod service_changes;
 mod single_rules;
 mod single_values;
 

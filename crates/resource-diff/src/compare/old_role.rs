@@ -9,13 +9,8 @@
 //! the inputs     an edit
 //! ```
 
-use super::differences::Differences;
-use super::scope;
 use crate::mismatch::is_lossless_number;
-use crate::normalize::{self, NormalValue};
-use crate::rules::{EqualityWord, Scope, Term, Word, has_equality};
-use json_diff::diff::{DiffSite, Side};
-use json_diff::kinds::ChangeKind;
+use crate::rules::{Scope, Term, Word};
 use json_diff::pulumi_value::Scalar;
 
 /// The part that the old document plays in a comparison.
@@ -61,7 +56,7 @@ impl OldRole {
         if self == OldRole::Inputs { OldRole::Unstated } else { self }
     }
 
-    fn is_response(self) -> bool {
+    pub(super) fn is_response(self) -> bool {
         matches!(self, OldRole::Drifted | OldRole::Confirming { .. })
     }
 
@@ -84,54 +79,5 @@ impl OldRole {
             Scalar::Number(number) => is_lossless_number(text, number.as_bytes()),
             _ => false,
         }
-    }
-}
-
-impl Differences {
-    #[inline]
-    pub(crate) fn old_role(&self) -> OldRole {
-        self.option_paths.old_role
-    }
-
-    /// Whether the service only added a key, dropped a null or converted a type, or its value is not trusted.
-    pub(super) fn is_made_by_service(&self, site: DiffSite) -> bool {
-        let (role, resolved) = (self.old_role(), &self.rule_state(site.path).resolved);
-        let has_scope = |scope| resolved.scope(scope).is_some();
-        if role == OldRole::Drifted && (has_scope(Scope::WriteOnly) || has_scope(Scope::IgnoreRemote)) {
-            return true;
-        }
-
-        // Under `optional` and `default`, omitting a key asks for a value.
-        let may_be_omitted = self.paths.ends_with_key(site.path)
-            && !has_scope(Scope::Optional)
-            && !has_equality(resolved.equalities(), EqualityWord::Default);
-        match [Side::Old, Side::New].map(|side| self.normal_value(site, side).map(|(value, _)| value)) {
-            [_, Some(NormalValue::Missing)] => may_be_omitted,
-            [Some(NormalValue::Missing), Some(NormalValue::Scalar(Scalar::Null))] => {
-                may_be_omitted && role.is_response()
-            }
-            [Some(NormalValue::Scalar(old)), Some(NormalValue::Scalar(new))] => role.converts(&old, &new),
-            _ => false,
-        }
-    }
-
-    /// Whether a `write-only` value is added to inputs that may merely have lost it.
-    #[inline]
-    pub(crate) fn may_have_been_set(&self, site: DiffSite) -> bool {
-        let state = self.rule_state(site.path);
-        if self.old_role() != OldRole::Inputs || state.resolved.scope(Scope::WriteOnly).is_none() {
-            return false;
-        }
-
-        let is_blank = |terms| {
-            let old = self.normal_value(site, Side::Old);
-            old.is_some_and(|(value, _)| normalize::counts_as_omitted(terms, &value))
-        };
-        let is_added =
-            site.kind == ChangeKind::Add || state.resolved.equalities_beside_scope().is_some_and(is_blank);
-        let added = DiffSite { kind: ChangeKind::Add, ..site };
-        is_added
-            && scope::exclusion(&self.pairs, &self.paths, added, self.rules(), state, OldRole::Unstated)
-                .is_some()
     }
 }

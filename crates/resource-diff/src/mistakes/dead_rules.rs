@@ -34,7 +34,7 @@ enum Shape {
     Map,
 }
 
-struct Search<'s> {
+struct DeadRuleSearch<'s> {
     rules: &'s Rules,
     /// The rules that are not yet reported.
     suspects: Vec<Rc<Rule>>,
@@ -48,12 +48,12 @@ pub fn dead_rules(
     suspects: Vec<Rc<Rule>>,
 ) -> Vec<Problem> {
     let changed: Vec<DiffSite> = sites.contexts(is_searched).map(|(_, context)| context.site).collect();
-    let mut search = Search { rules: sites.differences.rules(), suspects, found: Vec::new() };
+    let mut search = DeadRuleSearch { rules: sites.differences.rules(), suspects, found: Vec::new() };
     search.check_sites(&sites.differences, &changed);
     search.found
 }
 
-impl Search<'_> {
+impl DeadRuleSearch<'_> {
     fn check_sites(&mut self, differences: &Differences, sites: &[DiffSite]) {
         let mut is_checked = vec![false; differences.paths.count()];
         for &site in sites {

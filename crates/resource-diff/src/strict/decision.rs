@@ -2,7 +2,7 @@
 
 use super::comparison::decide;
 use super::error::DiffError;
-use super::live::{Drift, LiveObject, Responses};
+use super::live::{LiveDrift, LiveObject, Responses};
 use super::mistaken_rules::mistake_behind_replacement;
 use super::refusals::{check_guesses, rule_mistake};
 use super::result::{Diff, DiffAction};
@@ -86,7 +86,7 @@ fn decision(
     Ok(result(&sites, &drift))
 }
 
-fn result(sites: &DecidedSites, drift: &Drift) -> Diff {
+fn result(sites: &DecidedSites, drift: &LiveDrift) -> Diff {
     let Outcome { action, at_least, replaces, .. } = sites.combined_outcome().outcome();
     let repair = if drift.repaired.is_empty() { Action::NoOp } else { Action::Update };
     let drifted_keys = sorted_names(drift.repaired.iter().map(Path::first_name).collect());

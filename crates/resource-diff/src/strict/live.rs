@@ -51,7 +51,7 @@ pub struct LiveObject {
 
 /// Where the live object differs from the new inputs. The paths select elements by index.
 #[derive(Clone, Debug, Default)]
-pub struct Drift {
+pub struct LiveDrift {
     /// What an update restores.
     pub repaired: Vec<Path>,
     /// What only a replacement could restore, or the last apply did not.
@@ -76,12 +76,12 @@ impl LiveObject {
 
     /// Cancels the replacements whose values the service already has, and finds the drift. `edits` must have
     /// been decided with [`OldRole::LastInputs`].
-    pub fn settle(&self, edits: &mut DecidedSites) -> Drift {
+    pub fn settle(&self, edits: &mut DecidedSites) -> LiveDrift {
         self.cancel_replacements(edits);
 
         let left_by_apply = self.left_by_apply(edits);
         let replaced = edits.properties(SiteDecision::forces_replace);
-        let mut drift = Drift::default();
+        let mut drift = LiveDrift::default();
         for (decision, gap) in
             gaps(edits, &self.now, Side::New, OldRole::Drifted).contexts(SiteDecision::is_real)
         {

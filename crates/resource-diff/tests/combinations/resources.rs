@@ -22,6 +22,11 @@ fn example() -> impl Strategy<Value = Part> {
         let action = pair.decide().unwrap();
         (pair, action)
     });
+    // Adding a `write-only` value is an edit only beside inputs.
+    let parts = parts.filter(|(pair, action)| {
+        let beside_state = decide(&pair.rule_members(), pair.documents(), OldIs::State);
+        *action == DiffAction::NoOp || beside_state != Ok(DiffAction::NoOp)
+    });
     let (unedited, edited): (Vec<_>, Vec<_>) = parts.partition(|(_, action)| *action == DiffAction::NoOp);
     prop_oneof![4 => select(unedited), 1 => select(edited)]
 }
@@ -69,6 +74,11 @@ proptest! {
         if has_wildcards {
             rules.extend(WILDCARDS.map(str::to_owned));
         }
-        prop_assert_eq!(decide(&rules, pair.documents(), old_is), Ok(action));
+        let decided = decide(&rules, pair.documents(), old_is);
+        // A nested key that only a state has may be the service's, so its removal is refused.
+        let may_refuse = old_is == OldIs::State && action == DiffAction::Replace;
+        if !(may_refuse && decided.as_ref().is_err_and(|code| *code == "default-or-edit")) {
+            prop_assert_eq!(decided, Ok(action));
+        }
     }
 }

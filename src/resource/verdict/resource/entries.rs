@@ -15,15 +15,15 @@ use crate::schema::{Action, Classification, SettledBy};
 use json_diff::path::Path;
 use json_diff::path_set::PatternSet;
 use json_diff::sort::Order;
-use resource_diff::Drift;
+use resource_diff::LiveDrift;
 use resource_diff::compare::Differences;
 use resource_diff::decide::{DecidedSites, SiteDecision};
 
 /// Decides with the live object, if there is one. The result has only the drift that no edit covers, at paths that
 /// a report may show.
-pub fn settle(sites: &mut DecidedSites, documents: &Documents, plan_metadata: &PlanMetadata) -> Drift {
-    let Some(live) = &plan_metadata.live else { return Drift::default() };
-    let Drift { repaired, unrepaired } = live.settle(sites);
+pub fn settle(sites: &mut DecidedSites, documents: &Documents, plan_metadata: &PlanMetadata) -> LiveDrift {
+    let Some(live) = &plan_metadata.live else { return LiveDrift::default() };
+    let LiveDrift { repaired, unrepaired } = live.settle(sites);
 
     let shown = |paths: Vec<Path>| {
         let shorten = |path| visible_part(&part_in_inputs(path, documents), plan_metadata);
@@ -33,12 +33,12 @@ pub fn settle(sites: &mut DecidedSites, documents: &Documents, plan_metadata: &P
         shown
     };
     let Differences { paths, pairs, .. } = &sites.differences;
-    let edits = sites.contexts(SiteDecision::has_effect);
+    let edits = sites.contexts(SiteDecision::is_real);
     let edited: PatternSet = edits.map(|(_, edit)| paths.positional(pairs, edit.site.path)).collect();
 
     let mut repaired = shown(repaired);
     repaired.retain(|path| !edited.cover(path));
-    Drift { repaired, unrepaired: shown(unrepaired) }
+    LiveDrift { repaired, unrepaired: shown(unrepaired) }
 }
 
 /// Cuts a path where it leaves the new inputs or enters a string, so that it holds no nested key of a response.
@@ -55,7 +55,7 @@ pub fn is_settled(classification: Classification) -> bool {
 }
 
 /// Whether an entry's action needs no settled difference to explain it.
-pub fn is_explained(sites: &DecidedSites, drift: &Drift, plan_metadata: &PlanMetadata) -> bool {
+pub fn is_explained(sites: &DecidedSites, drift: &LiveDrift, plan_metadata: &PlanMetadata) -> bool {
     let has = |test: fn(SiteDecision) -> bool| sites.decisions.iter().copied().any(test);
     match plan_metadata.stated {
         Some(Action::Replace) => !plan_metadata.replace_paths.is_empty() || has(SiteDecision::forces_replace),
