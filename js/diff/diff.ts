@@ -20,7 +20,14 @@ import { unchangedDiff } from "./unchanged.js";
  * diff({ name: "a" }, { name: "a" }, { rules, live: { name: "A" } }).unrepaired; // ["name"]
  * ```
  *
- * @throws TypeError for an invalid rule, option or document.
+ * `changes-id` acts as `mutable`, and the keyword `secret` has no effect, because the result has no values. A
+ * `secret()` is compared by its content, and a `Date` as its ISO string. An ignored property, an object under `ref`
+ * and a key that only a response has may hold values that JSON lacks, unless a rule may make a part of them count.
+ *
+ * The whole rule set is checked when that object is first passed. Later calls read only `*` and the type's entry,
+ * and notice edits to them.
+ *
+ * @throws TypeError for an invalid rule, option or document, and for a replacement that would rest on a guess.
  */
 export function diff<Word extends string = string>(
   old: object,

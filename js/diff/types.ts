@@ -45,12 +45,16 @@ export interface Diff {
   deleteBeforeReplace: boolean;
   /** The paths of the drift that only a replacement could undo, or that the last apply left, sorted. Empty without `live`. */
   unrepaired: string[];
-  /** The top-level `stable` keys, sorted. */
+  /** The top-level `stable` keys that do not change, sorted. One that is also `computed` is listed even if neither document has it. */
   stables: string[];
   /** The changes in which only the type differs, such as `"80"` against `80`. */
   typeMismatches: TypeMismatch[];
 }
 
+/**
+ * Elements are paired as for the decision. In a `set`, an added scalar also pairs with a removed one that it converts
+ * to. In a `keyed` list, elements whose keys differ in type are a removal and an addition.
+ */
 export interface TypeMismatch {
   /** In the notation of rules, with the indexes of the new document, such as `ports[0].from`. */
   path: string;
