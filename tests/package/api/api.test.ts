@@ -413,7 +413,6 @@ describe("inputs", () => {
       const { resources } = whyreplace.review(listed("vm"), { rules });
       expect(resources[0]?.findings.map(({ path, class: found }) => [path, found])).toEqual([
         ["size", "real"],
-        ["client", "ignored"],
         ["tags", "real"],
       ]);
       expect(() => whyreplace.review(listed("disk"), { rules })).toThrow("a function at [0].new.client.send");

@@ -1,18 +1,24 @@
-// `diff` decides as `compare` does. It refuses only what `compare` warns of, and a replacement that corrected
-// rules would change.
+// `diff` decides as `compare` does. It refuses only what `compare` warns of, a guess, and a replacement that
+// corrected rules would change.
 
 import { expect, test } from "vitest";
 import { checkRules, compare } from "whyreplace";
 import { type DiffOptions, diff } from "whyreplace/diff";
 import { isPlainData, isPlainObject } from "#package/bridge/encode.js";
+import { REFUSED_RULE_CODES } from "#package/generated/refusals.js";
 import { allCases, normalizerVectors } from "../../support/cases.js";
 import { correctedRules, replacementUnder } from "../../support/mistaken-rules.js";
 import { randomResource } from "../../support/random-resources.js";
 import { scaled } from "../../support/sampling.js";
 
-const REFUSED = ["ignored-cost", "word-for-elements"];
 /** These are refusals only if a replacement depends on them. */
-const MAY_BE_REFUSED = ["rule-misspelled", "not-a-number", "ref-key-missing"];
+const MAY_BE_REFUSED = ["rule-misspelled", "not-a-number", "ref-key-missing", "order-ambiguous"];
+/** The guesses that a report leaves to its reader, each with the action that the report gives. */
+const GUESSES = {
+  "only the state has": "replace",
+  "paired by position": "replace",
+  "adds a `write-only`": "update",
+};
 /** The two differ by design on Pulumi's own keys and on Kubernetes manifests. */
 const EXCEPTIONS = ["__provider", "__defaults", "__internal", "apiVersion"];
 
@@ -23,7 +29,7 @@ function agreedAction(old: object, now: object, options: DiffOptions): string {
   const { action, atLeast, changes, replaces, deleteBeforeReplace, stables } = report.verdict;
   const changedKeys = report.changedProperties.map(({ property }) => property).sort();
   const isInvalid = checkRules(options.rules).some(
-    ({ severity, code }) => severity === "error" || REFUSED.includes(code),
+    ({ severity, code }) => severity === "error" || REFUSED_RULE_CODES.includes(code),
   );
   const isDoubtful = report.diagnostics.some(({ code }) => MAY_BE_REFUSED.includes(code));
   report.dispose();
@@ -35,7 +41,10 @@ function agreedAction(old: object, now: object, options: DiffOptions): string {
     const ignoresDrift = /ignore-remote|\(local/.test(JSON.stringify(options.rules));
     const mayBeDrift = ignoresDrift && options.oldIs === "state" && action === "replace";
     expect(error, label).toBeInstanceOf(TypeError);
-    if (isInvalid || isDoubtful || mayBeDrift) return "refused";
+    const isGuess = Object.entries(GUESSES).some(
+      ([text, given]) => `${error}`.includes(text) && action === given,
+    );
+    if (isInvalid || isDoubtful || mayBeDrift || isGuess) return "refused";
 
     const corrected = { ...options, rules: correctedRules(old, now, options) };
     expect(action, `${error} ${label}`).toBe("replace");

@@ -20,6 +20,7 @@ describe("the decision", () => {
       changedKeys: ["added", "gone", "name"],
       replaces: ["name"],
       deleteBeforeReplace: true,
+      unrepaired: [],
       stables: ["arn"],
       typeMismatches: [{ path: "name", oldType: "string", newType: "number", forcesReplace: true }],
     });

@@ -59,10 +59,14 @@ const MISTAKES = {
     { a: [1, new Set([2])] },
     { "a[0]": "ignore" },
   ),
-  "a key that counts in an ignored secret": call(login("a", VALUE), login("b", VALUE), {
-    login: "ignore",
-    "login.user": "optional",
+  "a selector in a skipped value": call({ links: [{ name: "x", client: new Set([1]) }] }, SAME, {
+    "links[*].client": "ignore",
+    'links[name="x"].client.size': "optional",
   }),
+  "a null live object": withOptions({ live: null }),
+  "a live object beside a state": withOptions({ live: SAME, ...STATE }),
+  "liveAfterApply alone": withOptions({ liveAfterApply: SAME }),
+  "hidden state in a response": withOptions({ live: { key: new Redacted() } }),
   "a local cost against state": call(SAME, { key: "b" }, { key: "immutable(local)" }, STATE),
 };
 

@@ -1,6 +1,6 @@
 // Costs are judged on normalized values, in the core and in generated code.
 
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { compare, defineRules, type RulesFor, toPython, toTypeScript } from "whyreplace";
 import { hasPython, LEFT, runPython, runTypeScript, UNKNOWN } from "../../support/normalizers.js";
 
@@ -100,11 +100,7 @@ test("rule mistakes reach the author", () => {
   ({ nmae: "immutable" }) satisfies RulesFor<{ name: string }>;
   const topic = { "*": "ignore", name: "immutable" } satisfies RulesFor<{ name: string }>;
 
-  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  defineRules({ topic });
-  defineRules({ topic });
-  expect(warn.mock.calls).toEqual([[expect.stringContaining("`name`")]]);
-  warn.mockRestore();
+  expect(() => defineRules({ topic })).toThrow("`name`");
 });
 
 test.each([

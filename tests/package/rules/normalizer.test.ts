@@ -369,6 +369,6 @@ describe.each(LANGUAGES)("in %s", (language, written, run, withoutForms) => {
     const untold = whyreplace.compare({ a: "x " }, { a: "x" });
     expect(written({ topic: { a: "trim" } }, untold)).toContain("trim");
     expect(written(rules, untold)).not.toMatch(/trim|nfc/);
-    expect(() => written({ "*": { a: "trimm" } })).toThrow(/^invalid rules: unknown rule keyword `trimm`/);
+    expect(() => written({ "*": { a: "trimm" } })).toThrow("unknown rule keyword `trimm`");
   });
 });

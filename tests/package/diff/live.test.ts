@@ -1,0 +1,120 @@
+// `diff` and plan entries with a live object. crates/resource-diff/tests/decision/live.rs has the decisions.
+
+import { expect, test } from "vitest";
+import { gate, type PlanEntry, review, secret, toMarkdown, toText } from "whyreplace";
+import { diff } from "whyreplace/diff";
+import { randomResource } from "../../support/random-resources.js";
+import { scaled } from "../../support/sampling.js";
+
+const rules = { "*": { name: "immutable", fifo: "immutable" } };
+const inputs = { name: "Jobs", hours: 24 };
+
+const planOf = (entry: Partial<PlanEntry>, own: object = rules) =>
+  review([{ address: "jobs", type: "Queue", stateful: false, old: inputs, new: inputs, ...entry }], {
+    rules: own,
+  });
+const pathsOf = (plan: ReturnType<typeof review>) => plan.resources[0]?.rows.map(({ path }) => path);
+
+test("equal inputs are still compared with the live object", () => {
+  expect(diff(inputs, inputs, { rules, oldIs: "inputs" }).action).toBe("no-op");
+  expect(diff(inputs, inputs, { rules, live: { name: "jobs", hours: 48 } })).toMatchObject({
+    action: "update",
+    changedKeys: ["hours"],
+    unrepaired: ["name"],
+  });
+});
+
+test("responses pass through the replacer", () => {
+  const replacer = (_: string, value: unknown) => (value instanceof Set ? [...value] : value);
+  const zones = { zones: ["a"] };
+  const options = { rules, replacer, liveAfterApply: { zones: new Set(["b"]) } };
+
+  expect(diff(zones, zones, { ...options, live: { zones: new Set(["a"]) } }).action).toBe("no-op");
+  expect(diff(zones, zones, { ...options, live: { zones: new Set(["b"]) } }).unrepaired).toEqual([
+    "zones[0]",
+  ]);
+});
+
+test("only a key that the new inputs lack may hold a value that JSON lacks", () => {
+  const now = { items: [{ id: 1 }] };
+  const live = { client: new Map(), items: [{ id: 1, save() {} }] };
+
+  expect(diff(now, now, { rules, live }).action).toBe("no-op");
+  expect(planOf({ old: now, new: now, live }).resources[0]?.verdict.action).toBe("no-op");
+  expect(() => diff(now, now, { rules, live: { items: [{ id: Number.NaN }] } })).toThrow(
+    /^live contains NaN/,
+  );
+});
+
+test("an entry is decided as by diff", () => {
+  const actions = new Set<string>();
+  for (let seed = 1; seed <= scaled(200); seed++) {
+    const { rules: paths, pairs } = randomResource(seed, 3);
+    const own = { "*": paths };
+    for (const [index, { old, now }] of pairs.entries()) {
+      const live = [now, old, pairs[0]?.old][index] as object;
+      const responses = { live, liveAfterApply: seed % 2 === 0 ? live : undefined };
+
+      let result: ReturnType<typeof diff>;
+      try {
+        result = diff(old, now, { rules: own, ...responses });
+      } catch {
+        continue;
+      }
+      const { action, atLeast, replaces, deleteBeforeReplace } = result;
+      const plan = planOf({ old, new: now, ...responses }, own);
+      expect(plan.resources[0]?.verdict, `seed ${seed}`).toMatchObject({
+        action,
+        atLeast,
+        replaces,
+        deleteBeforeReplace,
+      });
+      actions.add(action);
+      plan.dispose();
+    }
+  }
+  expect(actions).toEqual(new Set(["no-op", "update", "replace"]));
+});
+
+test("no report has a value or a nested key from a response", () => {
+  const now = { hours: 24, login: secret({ user: "ann" }), labels: { team: "a" }, zones: ["a"] };
+  const live = {
+    hours: "plum",
+    login: { user: "plum" },
+    labels: { plum: 1, team: "a" },
+    zones: ["a", "plum"],
+  };
+  const plan = planOf({ old: now, new: now, live }, { "*": { "labels.*": "optional" } });
+
+  expect(pathsOf(plan)).toEqual(["hours", "labels", "login", "zones"]);
+  expect([toText(plan, { verbose: true }), toMarkdown(plan), JSON.stringify(plan)].join()).not.toMatch(
+    /plum|\bann\b/,
+  );
+});
+
+test.each<[string, Partial<Record<keyof PlanEntry, unknown>>]>([
+  ["a null live object", { live: null }],
+  ["text as the live object", { live: "{}" }],
+  ["a live object beside a state", { live: inputs, oldIs: "state" }],
+  ["liveAfterApply alone", { liveAfterApply: inputs }],
+])("no gate passes an entry with %s", (_, entry) => {
+  expect(gate(planOf(entry as PlanEntry), { failOn: ["any"] }).result).toBe("undecided");
+});
+
+test.each<[string, Partial<PlanEntry>, string[]]>([
+  ["no action", {}, ["size"]],
+  ["an update", { action: "update" }, ["size"]],
+  [
+    "an update that nothing else explains",
+    { action: "update", new: { hours: 24, size: 1, etag: 1 } },
+    ["hours"],
+  ],
+  ["a replacement that nothing else explains", { action: "replace" }, ["hours", "size", "etag"]],
+  ["a replacement that names the settled key", { replaces: ["hours"] }, ["hours", "size"]],
+  ["a replacement that names another key", { replaces: ["size"] }, ["size"]],
+])("the rows of an entry with %s", (_, entry, paths) => {
+  const sides = { old: { hours: "24", size: 1, etag: 1 }, new: { hours: 24, size: 2, etag: 2 } };
+  expect(pathsOf(planOf({ ...sides, ...entry }, { "*": { hours: "integer", etag: "ignore" } }))).toEqual(
+    paths,
+  );
+});
