@@ -223,7 +223,10 @@ export interface Comparison extends PlainComparison, Disposed {
   decide(options?: Options): Comparison;
   /** Returns the full report as plain data. */
   toJSON(): PlainComparison;
-  /** Frees the report's WebAssembly memory. Only findings that were already accessed remain available. */
+  /**
+   * Frees the report's WebAssembly memory now, instead of after garbage collection. Only a loop that never yields needs
+   * this. Only findings that were already accessed remain available.
+   */
   dispose(): void;
 }
 
@@ -243,7 +246,10 @@ export interface Plan extends PlainPlan, Disposed {
   decide(options?: PlanOptions): Plan;
   /** Returns the full report as plain data. */
   toJSON(): PlainPlan;
-  /** Frees the report's WebAssembly memory. Only findings that were already accessed remain available. */
+  /**
+   * Frees the report's WebAssembly memory now, instead of after garbage collection. Only a loop that never yields needs
+   * this. Only findings that were already accessed remain available.
+   */
   dispose(): void;
 }
 
