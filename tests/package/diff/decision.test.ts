@@ -6,8 +6,9 @@ import { secret } from "whyreplace";
 import { type DiffOptions, diff, unknown } from "whyreplace/diff";
 
 type Paths = DiffOptions["rules"][string];
+type Options = Partial<Extract<DiffOptions, { oldIs: string }>>;
 
-const run = (old: object, now: object, paths: Paths = {}, options: Partial<DiffOptions> = {}) =>
+const run = (old: object, now: object, paths: Paths = {}, options: Options = {}) =>
   diff(old, now, { rules: { "*": paths }, oldIs: "inputs", ...options });
 
 describe("the decision", () => {

@@ -2,14 +2,14 @@
 
 import { expect, test } from "vitest";
 import { gate, type PlanEntry, review, secret, toMarkdown, toText } from "whyreplace";
-import { diff } from "whyreplace/diff";
+import { type DiffOptions, diff } from "whyreplace/diff";
 import { randomResource } from "../../support/random-resources.js";
 import { scaled } from "../../support/sampling.js";
 
 const rules = { "*": { name: "immutable", fifo: "immutable" } };
 const inputs = { name: "Jobs", hours: 24 };
 
-const planOf = (entry: Partial<PlanEntry>, own: object = rules) =>
+const planOf = (entry: Partial<PlanEntry>, own: DiffOptions["rules"] = rules) =>
   review([{ address: "jobs", type: "Queue", stateful: false, old: inputs, new: inputs, ...entry }], {
     rules: own,
   });

@@ -64,7 +64,7 @@ test("an undefined rule is refused, also after the first call", () => {
   ];
   expect(calls.map(messageOf)).toEqual([undefined, undefined, undefined]);
 
-  paths.size = undefined;
+  Object.assign(paths, { size: undefined });
   for (const call of calls) expect(call).toThrow('rules["*"]["size"] is undefined');
 });
 
