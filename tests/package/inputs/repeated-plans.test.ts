@@ -103,10 +103,12 @@ describe("Pulumi", () => {
   const run = (command: string, status: string, totals: string, project: string) =>
     `${command} (dev):\n -  aws:ebs:Volume data ${status}\n    pulumi:pulumi:Stack ${project}-dev  \nResources:\n    - 1 ${totals}\n`;
   const preview = (project = "shop") => run("Previewing update", "delete", "to delete", project);
+  const KEPT = "Updating (dev):\n    pulumi:pulumi:Stack shop-dev  \nResources:\n    2 unchanged\n";
   const UP = preview() + run("Updating", "deleted (1s)", "deleted", "shop");
 
   test.each<[string, string[], string]>([
     ["preview and up", [preview(), UP], "dev"],
+    ["an update that keeps the resource", [preview(), preview(), KEPT], "dev"],
     ["two previews", [preview(), preview()], "dev* dev-2*"],
     ["two projects", [preview("mail"), UP], "dev dev-2"],
   ])("%s", (_, parts, stacks) => expect(stacksOf(...parts)).toBe(stacks));

@@ -12,10 +12,12 @@ use super::text_plan::TextPlan;
 use indexmap::IndexMap;
 use json_diff::diagnostic::Code;
 
-/// What a log shows about the stack of one run, apart from its changes.
+/// What a log shows about one run.
 pub struct RunIdentity {
     /// Whatever sets its stack apart from others, such as its name and the IDs of the refreshed objects.
     pub stack: Vec<String>,
+    /// The steps that its preview printed, if the plan's changes also have those of the update.
+    pub previewed: Option<String>,
     /// The last sign that the log has moved on, such as a change of directory. Runs in two places may have two stacks.
     pub place: String,
     /// Whether the run goes on to apply its plan, or asks whether it should.
@@ -32,7 +34,8 @@ pub fn resolve(plan: &mut TextPlan, runs: &[RunIdentity]) {
     let mut groups: IndexMap<_, Vec<usize>> = IndexMap::new();
     let mut is_dropped = vec![false; runs.len()];
     for (index, run) in runs.iter().enumerate() {
-        let alike = groups.entry((&run.stack, &digests[index], plan.stacks[index].complete)).or_default();
+        let digest = run.previewed.as_ref().unwrap_or(&digests[index]);
+        let alike = groups.entry((&run.stack, digest, plan.stacks[index].complete)).or_default();
         let is_repeated = |earlier: &mut usize| {
             run.is_apply && !runs[*earlier].is_apply && runs[*earlier].place == run.place
         };

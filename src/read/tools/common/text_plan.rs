@@ -106,7 +106,6 @@ impl TextPlan {
             let mut parts = vec![&*change.address, change.stated_action().map_or("", Action::as_str)];
             parts.push(if change.old_object == OldObject::Managed { "" } else { "retained" });
             parts.extend(change.deposed.as_deref());
-            parts.extend(change.printed.gaps.listed.keys.iter().map(|(key, _)| key.as_str()));
             if let ChangeValues::Pair(sides) = &change.values {
                 parts.extend([sides.old, sides.new].map(|side| side.map_or("", stored)));
             }
@@ -115,7 +114,7 @@ impl TextPlan {
             }
         }
 
-        // Pulumi prints resources in the order in which they finish.
+        // A message stream has no fixed order.
         changes.iter_mut().for_each(|of_stack| of_stack.order());
         changes.iter().map(|of_stack| of_stack.join("\n")).collect()
     }

@@ -120,7 +120,9 @@ pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
             let applied = remaining.next_if(|next| update::performs(next, run));
             has_preview |= run.is_preview();
             has_values |= [run].into_iter().chain(applied).any(|each| !each.blocks.is_empty());
-            identities.push(identity(run, applied, stream));
+            if stream_runs.len() > 1 || streams.len() > 1 {
+                identities.push(identity(run, applied, stream));
+            }
             read_run(plan, run, applied, stream);
         }
     }
@@ -146,6 +148,7 @@ fn identity(run: &TextRun, applied: Option<&TextRun>, stream: &LogStream) -> Run
     let is_apply = applied.is_some() || run.has_prompt;
     RunIdentity {
         stack: names.map(|name| name.unwrap_or_default().to_owned()).into(),
+        previewed: Some(update::printed_steps(run)),
         place: String::new(),
         is_apply: is_apply && project.is_some(),
     }

@@ -62,6 +62,21 @@ fn changed_steps(run: &TextRun) -> Vec<String> {
     steps
 }
 
+/// A text that is equal for two runs that print the same changes, in any order. It is empty without changes.
+pub fn printed_steps(run: &TextRun) -> String {
+    let mut steps = Vec::new();
+    for step in run.blocks.iter().chain(&run.rows).filter(|step| step.op != "same") {
+        let heading = [step.op, step.r#type, step.name, if step.is_retained { "retained" } else { "" }];
+        let details = step.keys().chain(step.body.iter().map(|line| &*line.text));
+        steps.push(heading.into_iter().chain(details).collect::<Vec<_>>().join("\n"));
+    }
+
+    // Progress lines repeat.
+    steps.order();
+    steps.dedup();
+    steps.join("\0")
+}
+
 /// Adds the steps of an update to those of the same resources in its preview.
 pub fn merge<'r, 't>(groups: &mut Vec<StepGroup<'r, 't>>, applied: Vec<StepGroup<'r, 't>>) {
     let mut unmatched: IndexMap<_, Vec<usize>> = IndexMap::new();

@@ -133,7 +133,7 @@ impl PlanRun {
         stack.order();
         stack.extend(self.name.clone());
         let is_apply = self.is_apply || self.is_applying();
-        RunIdentity { stack, place: self.place.take().unwrap_or_default(), is_apply }
+        RunIdentity { stack, previewed: None, place: self.place.take().unwrap_or_default(), is_apply }
     }
 
     /// Why changes may be missing.
