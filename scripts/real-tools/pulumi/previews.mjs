@@ -10,7 +10,7 @@ import { createHash } from "node:crypto";
 export function changesIn(preview) {
   /** @type {{ steps: { urn: string, op: string }[] }} */
   const { steps } = JSON.parse(preview);
-  const changes = steps.filter(({ op }) => op !== "same");
+  const changes = steps.filter(({ op }) => !["same", "create-replacement", "delete-replaced"].includes(op));
   return Object.fromEntries(changes.map(({ urn, op }) => [urn.split("::").at(-1), op]));
 }
 

@@ -43,7 +43,9 @@ const operations = scenario({
       const report = read(output);
       law(`${form}: the counts are Pulumi's`, report.counts, planned);
       law(`${form}: gates stop what up deletes`, report.escapes(calls), []);
-      law(`${form}: gates pass an update`, report.gateResults("updated"), ["passed"]);
+      // Without the steps of a replacement that deletes first, the gates on deletions cannot decide.
+      const results = form === "json" || form === "diff" ? ["passed", "undecided"] : ["passed"];
+      law(`${form}: gates pass an update`, report.gateResults("updated"), results);
       law(`${form}: no secret prints`, report.printsSecret, false);
       // `--diff` does not show the order.
       if (form === "diff") continue;

@@ -32,7 +32,7 @@ export async function check(harness) {
     "trap 'kill $(jobs -p) 2>/dev/null || true' EXIT",
     commandsWith("pulumi up").replace(/http:\S+/, freeUrl),
     `{ ${commandsWith("npx whyreplace")} } > report.txt`,
-    "pulumi preview --json > before.json",
+    "pulumi preview --json --show-replacement-steps > before.json",
     commandsWith("pulumi config set"),
     "pulumi preview --json > after.json",
     commandsWith("pulumi destroy"),
