@@ -6,6 +6,7 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { brotliCompressSync } from "node:zlib";
+import { SENSITIVE_TABLE, sensitiveTable } from "../generate/sensitive-attributes.mjs";
 import { npm, root, run, runAsScript, runQuietly } from "../process.mjs";
 import { expandKinds, pulumiKinds } from "./kubernetes.mjs";
 import { aliasRows, readPulumiTypes, resolveByAwsNames, resolveByMetadata } from "./pulumi.mjs";
@@ -146,6 +147,7 @@ function main([folder, ...only]) {
   }));
   // A failed check leaves every table unchanged.
   for (const { file, text } of tables) writeFileSync(file, text);
+  writeFileSync(SENSITIVE_TABLE, sensitiveTable());
 
   const sizes = names.map((name) => brotliCompressSync(readFileSync(join(data, `${name}.tsv`))).length);
   const total = sizes.reduce((sum, size) => sum + size);

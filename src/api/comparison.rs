@@ -4,7 +4,7 @@ use crate::pair::ComparedPair;
 use crate::plan::{PlanAdvice, PlanSet};
 use crate::resource::{Documents, ReviewedResource};
 use crate::schema::{Diagnostic, Report};
-use crate::secrets::{Redact, Redacted, Redaction, SecretTexts};
+use crate::secrets::{Redact, Redacted, Redaction, ReportSecrets};
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -47,11 +47,11 @@ impl ReviewedContent {
 }
 
 impl Comparison {
-    pub(super) fn with(report: Report, content: ReviewedContent, secrets: Rc<SecretTexts>) -> Comparison {
+    pub(super) fn with(report: Report, content: ReviewedContent, secrets: ReportSecrets) -> Comparison {
         let has_gaps = matches!(&content, ReviewedContent::Plan(plans) if plans.hides_values());
-        let content = Redacted::new(content, Redaction { secrets, has_gaps });
+        let content = Redacted::new(content, secrets, has_gaps);
         Comparison {
-            overview: content.read(|_| report),
+            overview: content.verdict(report),
             plan_report: OnceCell::new(),
             advice: RefCell::default(),
             content,

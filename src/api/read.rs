@@ -14,7 +14,7 @@ use crate::read::yaml_types::{with_manifest_types, with_tool_types};
 use crate::read::{TemplateContext, hcl, parsing, stack};
 use crate::resource::{Documents, limits};
 use crate::schema::{DetectedFormat, Diagnostic, Format, Input, Options, Report, Resource, diagnostics};
-use crate::secrets::SecretTexts;
+use crate::secrets::{ReportSecrets, SecretTexts};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Document, Limits, LineIndex, ParseFailure, Source};
 use json_diff::pulumi_value;
@@ -214,7 +214,7 @@ impl Comparison {
     pub fn decide(&self, extra: ExtraInputs, options: Options) -> Comparison {
         self.content.read(|content| match content {
             ReviewedContent::Pair(pair) => {
-                Comparison::of_pair(pair.stated.documents().clone(), extra, options)
+                Comparison::of_pair(pair.shown().documents_for(&options), extra, options)
             }
             ReviewedContent::Plan(plans) => {
                 Comparison::of_set(plans.decide(extra.rules.as_deref(), &options))
@@ -261,7 +261,7 @@ impl Comparison {
 
     fn refused_with(diagnostics: Vec<Diagnostic>, documents: Option<Documents>) -> Comparison {
         let report = Report { format: Format::Refused, ..Report::default() };
-        Comparison::with(report, ReviewedContent::Refused(diagnostics, documents), Rc::default())
+        Comparison::with(report, ReviewedContent::Refused(diagnostics, documents), ReportSecrets::default())
     }
 
     fn of_pair(documents: Documents, extra: ExtraInputs, options: Options) -> Comparison {
@@ -308,7 +308,7 @@ impl Comparison {
             resources: vec![resource],
             ..Report::default()
         };
-        let secrets = Rc::clone(pair.shown().secret_texts());
+        let secrets = pair.shown().secrets().clone();
         Comparison::with(report, ReviewedContent::Pair(pair), secrets)
     }
 
@@ -342,7 +342,7 @@ impl Comparison {
     }
 
     fn of_set(plans: PlanSet) -> Comparison {
-        let (report, secrets) = (plans.overview(), Rc::clone(plans.secret_texts()));
+        let (report, secrets) = (plans.overview(), plans.secret_texts().into());
         Comparison::with(report, ReviewedContent::Plan(plans), secrets)
     }
 }

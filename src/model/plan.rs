@@ -19,6 +19,8 @@ pub struct Plan {
     pub secrets: Vec<Span>,
     /// Values outside the compared values that may contain secret markers.
     pub marked: Vec<Span>,
+    /// Other values outside the compared ones, such as variables, each with its name. Only a guess can make them secret.
+    pub named_values: Vec<(String, Span)>,
     /// A partition of the input, without gaps or overlaps.
     pub segments: Vec<Segment>,
     pub problems: Vec<Problem>,

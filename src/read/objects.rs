@@ -46,7 +46,7 @@ pub fn stream_objects(
 fn object_excerpt(whole: &Excerpt, [old, new]: &[Rc<Document>; 2]) -> Excerpt {
     Excerpt {
         notes: whole.notes.clone(),
-        secrets: paths_in_partial([old, new]),
+        secrets: paths_in_partial([old, new], &whole.after_gaps),
         after_gaps: Rc::clone(&whole.after_gaps),
         ..Excerpt::default()
     }

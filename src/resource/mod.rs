@@ -22,6 +22,6 @@ pub use review::{
     ReviewedResource, RowFacts, clear_member_order, remote_diagnostics, secret_paths, with_unknown_members,
 };
 pub use verdict::{
-    Documents, NewIs, PairRules, PlanMetadata, PlanRules, ReadRules, ResourceDecision, StatedChanges,
-    ThreeWay, UPSTREAM_REASONS, Upstream, limits, visible_part,
+    Documents, EarlierSecrets, NewIs, PairRules, PlanMetadata, PlanRules, ReadRules, ResourceDecision,
+    StatedChanges, ThreeWay, UPSTREAM_REASONS, Upstream, limits, visible_part,
 };

@@ -36,7 +36,7 @@ use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::path_set::{Level, PatternSet};
 use json_diff::pulumi_value::{self, Scalar};
 use resource_diff::compare::reach_into_strings;
-use resource_diff::decide::{DecidedSites, SiteContext, SiteDecision};
+use resource_diff::decide::SiteContext;
 use resource_diff::engine_keys::PROVIDER_CODE;
 use resource_diff::normalize;
 use resource_diff::rules::{EqualityWord, RuleState, Rules, Scope, Term, Word, has_equality};
@@ -173,7 +173,6 @@ impl Masking {
     pub fn shows_unchanged(
         &self,
         rules: &Rules,
-        credentials: &SecretTexts,
         element: Cursor,
         element_path: &Path,
         inside: &[Step],
@@ -186,7 +185,6 @@ impl Masking {
         !kind.is_secret()
             && !self.withholds_at(rules, (document, node), &path)
             && self.content_reason(&[(document, node)], kind).is_none()
-            && !credentials.are_in(document, node)
     }
 
     /// An added or removed object as JSON, with a placeholder for each masked member. `None` if even its keys are sensitive.
@@ -457,16 +455,6 @@ fn site_kind(context: &SiteContext, root_kind: NameKind) -> NameKind {
         kind = old_kind.max(new_kind);
     }
     kind
-}
-
-/// Records the credentials among the differences of two documents. Searching all of both would take longer than comparing them.
-pub fn add_differing_credentials(texts: &mut SecretTexts, sites: &DecidedSites, root_kind: NameKind) {
-    for (_, context) in sites.contexts(SiteDecision::is_finding) {
-        let kind = site_kind(&context, root_kind);
-        for (document, node) in sides(&context).into_iter().flatten() {
-            texts.add_credentials(document, node, kind);
-        }
-    }
 }
 
 /// The part of a path that means the same on both sides. In a shifted list, indexes do not.

@@ -1,4 +1,4 @@
-//! Decides what is secret, for reports, share warnings and generated code, and redacts it for display.
+//! Decides what is secret, for reports and generated code, and redacts it for display.
 //!
 //! Takes the real values, and the paths that a tool or a rule marks as sensitive. Returns values, names and
 //! messages that are safe to print.
@@ -6,17 +6,21 @@
 //! | Stage | Files | Question |
 //! |---|---|---|
 //! | Find | `names`, `credentials`, `pulumi_outputs`, `state`, `unnamed` | Which values are secret? |
-//! | Follow | `texts`, `settings` | Where were they copied? |
+//! | Collect | `guesses`, `counterparts`, `settings`, `report_secrets` | Which of them does a report follow? |
+//! | Follow | `texts` | Where were they copied? |
 //! | Mask | `masking` | How much of a value can be shown? |
 //! | Redact | `addresses`, `tool_messages`, `tables`, `redact` | What must other text omit? |
 
 mod addresses;
+mod counterparts;
 mod credentials;
+mod guesses;
 mod masking;
 mod memo;
 mod names;
 mod pulumi_outputs;
 mod redact;
+mod report_secrets;
 mod settings;
 mod state;
 mod tables;
@@ -26,9 +30,10 @@ mod unnamed;
 
 pub use credentials::{
     CredentialSearch, SecretEvidence, SecretList, credentials, credentials_in, decoded, first_word,
-    generated_words, is_distinctive, looks_generated, may_hold_secret,
+    generated_words, is_distinctive, looks_generated,
 };
-pub use masking::{Masking, add_differing_credentials, holds_secret, shown_value, shown_values};
+pub use guesses::GuessedSecrets;
+pub use masking::{Masking, holds_secret, shown_value, shown_values};
 pub use names::{
     NameKind, is_name_of_value, is_secret_data, is_secret_name, is_value_of_secret, is_variable_value,
     plain_attribute,
@@ -36,8 +41,9 @@ pub use names::{
 pub use pulumi_outputs::marked_outputs;
 pub(crate) use redact::redact_fields;
 pub use redact::{Redact, Redacted, Redaction};
+pub use report_secrets::ReportSecrets;
 pub use state::{StateSecret, may_have_state_secrets, state_secrets};
 pub use tables::TableRedactor;
 pub use texts::SecretTexts;
-pub use tool_messages::redacted_problems;
+pub use tool_messages::{quoted_messages, redacted_problems};
 pub use unnamed::unnamed_secrets;

@@ -1,6 +1,8 @@
 //! Redacts secrets in names, paths and messages. Values are redacted separately when they are read, because
 //! users can reveal them. The same pass removes the markers of hidden values, so that none leaves the core.
 
+use super::credentials::looks_generated;
+use super::report_secrets::ReportSecrets;
 use super::texts::SecretTexts;
 use crate::model::is_marker;
 use crate::model::markers::{elide_hidden_parts, remove_gaps, remove_hidden_parts};
@@ -22,7 +24,6 @@ use crate::schema::{
 };
 use json_diff::path::{Literal, Step};
 use std::borrow::Cow;
-use std::rc::Rc;
 
 /// Redacts everything read through it. The content is private, so every value that an accessor returns is redacted.
 pub struct Redacted<Content> {
@@ -32,26 +33,43 @@ pub struct Redacted<Content> {
 
 /// What to remove from a report.
 pub struct Redaction {
-    pub secrets: Rc<SecretTexts>,
+    secrets: ReportSecrets,
     /// Whether the input hides values, so that its documents may have markers.
-    pub has_gaps: bool,
+    has_gaps: bool,
+    /// Whether the result has only names and no values, so that it should not start a deferred search.
+    is_verdict: bool,
+}
+
+impl Redaction {
+    /// The secrets to remove from a text. A verdict starts the search only for a name that looks like a copy of a credential.
+    fn secrets_for(&self, text: &str) -> &SecretTexts {
+        let is_generated = || text.contains(|each: char| each.is_ascii_digit()) && looks_generated(text);
+        if self.is_verdict && !is_generated() { self.secrets.known() } else { self.secrets.all() }
+    }
 }
 
 impl<Content> Redacted<Content> {
-    pub fn new(content: Content, redaction: Redaction) -> Redacted<Content> {
-        Redacted { content, redaction }
+    pub fn new(content: Content, secrets: ReportSecrets, has_gaps: bool) -> Redacted<Content> {
+        Redacted { content, redaction: Redaction { secrets, has_gaps, is_verdict: false } }
     }
 
     pub fn secrets(&self) -> &SecretTexts {
-        &self.redaction.secrets
+        self.redaction.secrets.all()
     }
 
     pub fn read<T: Redact>(&self, read: impl FnOnce(&Content) -> T) -> T {
         let mut shown = read(&self.content);
-        if self.redaction.has_gaps || !self.redaction.secrets.is_empty() {
+        if self.redaction.has_gaps || !self.redaction.secrets.is_known_empty() {
             shown.redact(&self.redaction);
         }
         shown
+    }
+
+    /// Redacts the part of a report that every caller gets.
+    pub fn verdict(&self, mut report: Report) -> Report {
+        let Redaction { secrets, has_gaps, .. } = &self.redaction;
+        report.redact(&Redaction { secrets: secrets.clone(), has_gaps: *has_gaps, is_verdict: true });
+        report
     }
 
     /// Returns the user's own input, which is theirs to see.
@@ -74,7 +92,7 @@ pub trait Redact {
 
 impl Redact for String {
     fn redact(&mut self, redaction: &Redaction) {
-        if let Cow::Owned(redacted) = redaction.secrets.redacted(self) {
+        if let Cow::Owned(redacted) = redaction.secrets_for(self).redacted(self) {
             *self = redacted;
         }
         if redaction.has_gaps {
@@ -169,7 +187,7 @@ impl Redact for (Impact, Option<Stake>) {
         let Stake { kind: _, holds_data: _, lost: _, ending: _, days: _, note: _, snapshot, caveat: _ } =
             stake;
 
-        snapshot.take_if(|name| redaction.secrets.has(name));
+        snapshot.take_if(|name| redaction.secrets.all().has(name));
         snapshot.redact(redaction);
     }
 }

@@ -9,8 +9,6 @@ use super::addresses::REDACTED;
 use super::credentials::credentials;
 use super::names::is_secret_name;
 use super::texts::SecretTexts;
-use super::tool_messages::masked_values;
-use crate::model::Plan;
 use std::ops::Range;
 
 const BORDER: &str = "│";
@@ -26,8 +24,8 @@ pub struct TableRedactor {
 }
 
 impl TableRedactor {
-    pub fn new(plan: &Plan, declared: &SecretTexts) -> TableRedactor {
-        let secrets = masked_values(plan, declared.clone());
+    pub fn new(secrets: &SecretTexts) -> TableRedactor {
+        let secrets = secrets.with_common();
         TableRedactor { secrets_without_spaces: secrets.without_whitespace(), secrets }
     }
 

@@ -310,47 +310,18 @@ describe("content that a link must omit", () => {
     expect(markdown).not.toMatch(/alice|robert/);
   });
 
-  test.each<[name: string, old: string, now: string, mode: Mode, danger: RegExp | null]>([
-    [
-      "a sensitive output",
-      '{"a": 1, "b": {"sensitive": true}}',
-      '{"a": 2, "b": {"sensitive": true}}',
-      "Redacted",
-      /may contain/,
-    ],
-    ["no secret", '{"a": 1}', '{"a": 2}', "Full input", null],
-    ["a secret that differs", OLD, NEW, "Redacted", /2 sensitive values/],
-    [
-      "one that does not",
-      '{"a": 1, "db_passwd": "x"}',
-      '{"a": 2, "db_passwd": "x"}',
-      "Redacted",
-      /may contain/,
-    ],
-    [
-      "one that is marked",
-      '{"a": 1, "b": {"4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270", "value": "x"}}',
-      '{"a": 2, "b": {"4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270", "value": "x"}}',
-      "Redacted",
-      /may contain/,
-    ],
-    [
-      "an unchanged DB_PASS",
-      '{"DB_PASS": "x", "a": 1}',
-      '{"DB_PASS": "x", "a": 2}',
-      "Redacted",
-      /may contain/,
-    ],
-  ])("with %s the choice is made first", async (_, old, now, mode, danger) => {
+  test.each([
+    ["no secret", '{"a": 1}', '{"a": 2}'],
+    ["a secret", OLD, NEW],
+  ])("with %s, the redacted report is preselected, and the full input has a warning", async (_, old, now) => {
     await shown.compare(old, now);
     await share();
-    expect(await chosen()).toEqual([mode]);
+    expect(await chosen()).toEqual(["Redacted"]);
     expect(await dialog().locator(".danger").count()).toBe(0);
+
     await radio("Full input").check();
     await field().waitFor();
-    expect(await dialog().locator(".danger").allInnerTexts()).toEqual(
-      danger === null ? [] : [expect.stringMatching(danger)],
-    );
+    expect(await dialog().locator(".danger").count()).toBe(1);
   });
 });
 
@@ -359,9 +330,9 @@ describe("link length", () => {
 
   test("is told", async () => {
     await shown.compare('{"a": 1}', '{"a": 2}');
-    const link = await share();
+    const link = await share("Full input");
     expect(link.length).toBeLessThan(200);
-    expect(await notes()).toEqual([`The link has ${link.length} characters.`]);
+    expect((await notes()).slice(1)).toEqual([`The link has ${link.length} characters.`]);
   });
 
   test("a long link offers alternatives", async () => {

@@ -9,7 +9,7 @@ use crate::read::excerpt::InputObject;
 use crate::read::objects::StreamPart;
 use crate::resource::{Documents, PairRules};
 use crate::schema::{KeyReason, KeyReasonKind, OldIs, Options, PredictedVerdict, ReasonDetail};
-use crate::secrets::SecretTexts;
+use crate::secrets::{ReportSecrets, SecretTexts};
 use json_diff::json::{Document, quoted};
 use json_diff::kinds::Dialect;
 use resource_diff::syntax::cursor::Cursor;
@@ -41,10 +41,8 @@ pub fn with_objects(
 
     // Comparing the whole input as a list makes a Secret's paths secret in every element. To avoid that,
     // redact the objects of a stream only with the secrets that were found object by object.
-    let of_objects = Rc::new(secrets_of(&reviewed, whole.documents()));
-    let mut of_all = SecretTexts::clone(&of_objects);
-    of_all.extend(whole.secret_texts());
-    let of_all = Rc::new(of_all);
+    let of_objects = secrets_of(&reviewed, whole.documents());
+    let of_all = ReportSecrets::of_parts(vec![of_objects.clone()], whole.secrets().known().clone());
     let secrets = if is_stream { &of_objects } else { &of_all };
 
     let mut listed = Vec::new();
@@ -156,15 +154,10 @@ fn inside(path: &str, name: &str) -> Option<String> {
     Some(inner.to_owned())
 }
 
-fn secrets_of(objects: &[ReviewedPair], whole: &Documents) -> SecretTexts {
+fn secrets_of(objects: &[ReviewedPair], whole: &Documents) -> ReportSecrets {
     let mut secrets = SecretTexts::default();
     for object in objects {
-        secrets.extend(object.secret_texts());
-
-        let reviewed = object.resource();
-        for side in [&reviewed.documents.old, &reviewed.documents.new] {
-            secrets.add_credentials(side, side.root(), reviewed.decision().plan_metadata.wrapper_kind);
-        }
+        secrets.extend(object.secrets().known());
         if object.documents().stream == Some(StreamPart::Strays) {
             add_stray_data(&mut secrets, object.documents());
         }
@@ -172,7 +165,7 @@ fn secrets_of(objects: &[ReviewedPair], whole: &Documents) -> SecretTexts {
 
     secrets.add_reused_settings(&whole.old);
     secrets.add_reused_settings(&whole.new);
-    secrets
+    ReportSecrets::of_parts(objects.iter().map(|object| object.secrets().clone()).collect(), secrets)
 }
 
 /// A stray may be the rest of a Secret, whose `data` is in Base64.

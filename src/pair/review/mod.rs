@@ -3,6 +3,7 @@
 mod coverage;
 mod excerpt;
 mod object_rules;
+mod secrets;
 mod tool_equalities;
 mod top_level_keys;
 mod unused_rules;
@@ -22,24 +23,27 @@ use crate::read::excerpt::{Excerpt, KubernetesName};
 use crate::read::objects::StreamPart;
 use crate::read::rule_edits::WrittenRule;
 use crate::resource::{
-    DisplayContext, Documents, ExplainedDecision, PairRules, PlanMetadata, ProviderAnswers, ResourceDecision,
-    ReviewCache, ReviewedResource, ThreeWay, limits, remote_diagnostics,
+    Documents, ExplainedDecision, PairRules, PlanMetadata, ProviderAnswers, ResourceDecision, ReviewCache,
+    ReviewedResource, ThreeWay, limits, remote_diagnostics,
 };
 use crate::schema::diagnostics::diagnostics;
 use crate::schema::{Action, Certainty, Coverage, Diagnostic, Input, OldIs, Options, Resource};
-use crate::secrets::{SecretTexts, StateSecret, may_have_state_secrets, state_secrets};
+use crate::secrets::{ReportSecrets, StateSecret};
 use excerpt::{
-    excerpt_diagnostics, has_moved_name, is_at_top_level, unread_secrets, with_excerpt_metadata,
-    with_excerpt_rules,
+    excerpt_diagnostics, has_moved_name, is_at_top_level, with_excerpt_metadata, with_excerpt_rules,
 };
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::diff::ListMode;
 use json_diff::json::Document;
 use json_diff::path::Path;
+use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value;
 use object_rules::{is_used_in_stream, with_object_rules, with_stream_secrets};
 use resource_diff::mistakes::{RuleUsage, rule_mistakes};
 use resource_diff::rules::{Cost, Rule, Rules, Scope, Term, Word};
+use secrets::{
+    StateSearch, display_context, marked_secrets, secrets_of_type, secrets_without_rules, undisplayed_keys,
+};
 use std::rc::Rc;
 use tool_equalities::displaced_equalities;
 use unused_rules::{rules_only_in_strings, unused_notes};
@@ -96,9 +100,9 @@ impl ReviewedPair {
 
     /// The same comparison, with the secrets and credentials of all objects of its input.
     #[must_use]
-    pub fn with_secrets(self, secrets: &Rc<SecretTexts>) -> ReviewedPair {
+    pub fn with_secrets(self, secrets: &ReportSecrets) -> ReviewedPair {
         let resource = Rc::into_inner(self.resource).expect("no report has read the resource yet");
-        ReviewedPair { resource: Rc::new(resource.with_secrets(secrets, 0)), ..self }
+        ReviewedPair { resource: Rc::new(resource.with_secrets(secrets.clone(), 0)), ..self }
     }
 
     /// Compares the same documents again, with the same rules and the facts of an inferred type.
@@ -163,14 +167,15 @@ impl ReviewedPair {
             FactScope::of(&documents, &aligned),
         );
 
-        let plan_metadata = match remote {
-            Some(_) => PlanMetadata::default(),
-            None => metadata_with_undisplayed_keys(&marked, &aligned),
-        };
-        let plan_metadata = PlanMetadata { wrapper_kind: aligned.wrapper_kind, ..plan_metadata };
-        let plan_metadata = Rc::new(with_excerpt_metadata(plan_metadata, excerpt, &aligned, &rules.rules));
+        let undisplayed = undisplayed_keys(&marked, &aligned);
+        let metadata =
+            PlanMetadata { undisplayed, wrapper_kind: aligned.wrapper_kind, ..PlanMetadata::default() };
+        let metadata = with_excerpt_metadata(metadata, excerpt, &aligned, &rules.rules);
+        let sensitive = secrets_without_rules(&documents, remote.as_deref(), &aligned, &options);
+        let metadata = PlanMetadata { secrets: metadata.secrets.with_declared(sensitive), ..metadata };
+
         let decision =
-            Rc::new(ResourceDecision::with_lists(&documents, in_force, options, plan_metadata, lists));
+            Rc::new(ResourceDecision::with_lists(&documents, in_force, options, Rc::new(metadata), lists));
         let three_way = remote.map(|remote| ThreeWay::new(&documents, &decision, remote));
         let outcome = resource_outcome(&documents, &decision, three_way.as_ref(), &provider_answers);
 
@@ -293,9 +298,25 @@ impl ReviewedPair {
         &self.inputs
     }
 
-    /// Contents of the secret values of all sides.
-    pub fn secret_texts(&self) -> &Rc<SecretTexts> {
-        &self.resource.explained.display.secret_texts
+    /// The documents for a comparison with other options. If those lose the type or the provider facts, they still hide what
+    /// these hid.
+    pub fn documents_for(&self, next: &Options) -> Documents {
+        let own = &self.resource.decision().options;
+        let masks_by_keys =
+            |options: &Options| options.facts.as_ref().map(|facts| facts.masking_types.is_some());
+        let loses_facts = masks_by_keys(next) < masks_by_keys(own);
+        let loses_type = own.r#type.is_some() && !self.is_type_inferred && own.r#type != next.r#type;
+
+        let mut documents = self.inputs.clone();
+        if loses_facts || loses_type {
+            documents.earlier_secrets.push(Rc::new(secrets_of_type(&self.resource, &self.aligned)));
+        }
+        documents
+    }
+
+    /// The secrets of all sides.
+    pub fn secrets(&self) -> &ReportSecrets {
+        &self.resource.explained.display.secrets
     }
 
     pub fn resource(&self) -> Rc<ReviewedResource> {
@@ -382,9 +403,11 @@ fn resource_outcome(
     resource.happens =
         provider_answers.stated(documents, decision).map(|stated| stated.happens(Certainty::Definite));
 
-    if let Some(three_way) = three_way {
+    let by_key = three_way.and_then(|three_way| with_undisplayed_keys(documents, decision, three_way));
+    if let Some(shown) = three_way {
+        let three_way = by_key.as_ref().unwrap_or(shown);
         resource.plain = decision.at_least_minimum(three_way.plain_outcome(documents));
-        resource.counts = three_way.counts(documents, resource.counts);
+        resource.counts = shown.counts(documents, resource.counts);
         resource.verdict =
             three_way.verdict(decision.at_least_minimum(three_way.outcome(documents)), resource.verdict);
     }
@@ -398,6 +421,23 @@ fn resource_outcome(
         resource.update_body = Some(update_body(&changed, &documents.new, &mask));
     }
     resource
+}
+
+/// The differences in a value with sensitive keys are shown as one, but a three-way policy must decide each key by its own rules.
+/// `None` if there is no such value.
+fn with_undisplayed_keys(
+    documents: &Documents,
+    local: &ResourceDecision,
+    shown: &ThreeWay,
+) -> Option<ThreeWay> {
+    if local.plan_metadata.undisplayed.is_empty() {
+        return None;
+    }
+    let metadata =
+        PlanMetadata { undisplayed: PatternSet::default(), ..PlanMetadata::clone(&local.plan_metadata) };
+    let rules = Rc::clone(local.sites.differences.rules());
+    let by_key = ResourceDecision::new(documents, rules, local.options.clone(), Rc::new(metadata));
+    Some(ThreeWay::new(documents, &by_key, Rc::clone(&shown.remote)))
 }
 
 /// Aligns the two documents where possible, and looks up the provider facts for their type.
@@ -424,26 +464,6 @@ fn align_inputs(
         .as_ref()
         .and_then(|lookup| aligned.align(lookup, options.r#type.as_deref(), rules, may_align));
     (aligned, facts)
-}
-
-/// The secrets that the inputs mark as sensitive, and which documents must still be searched before display.
-fn marked_secrets(
-    inputs: &Documents,
-    aligned: &AlignedPair,
-    has_remote: bool,
-) -> (Vec<StateSecret>, StateSearch) {
-    if inputs.identical && !has_remote {
-        return (Vec::new(), StateSearch::Skip);
-    }
-
-    let mut marked = state_secrets(&inputs.old);
-    marked.extend(state_secrets(&inputs.new));
-    let search = if marked.is_empty() && !aligned.is_changed() {
-        StateSearch::OtherDocuments
-    } else {
-        StateSearch::All
-    };
-    (marked, search)
 }
 
 /// Adds the rules from the type's facts. If the type is unknown or only inferred, also adds the secrets of the types
@@ -473,15 +493,6 @@ fn with_provider_rules(
         rules = with_fitting_secrets(rules, lookup, &documents);
     }
     rules
-}
-
-/// Hides the secrets whose keys are sensitive too, at both their original and their aligned paths.
-fn metadata_with_undisplayed_keys(marked: &[StateSecret], aligned: &AlignedPair) -> PlanMetadata {
-    let paths = marked
-        .iter()
-        .filter(|secret| secret.redacts_keys)
-        .flat_map(|secret| aligned.moved(&secret.pattern).into_iter().chain([secret.pattern.clone()]));
-    PlanMetadata { undisplayed: paths.collect(), ..PlanMetadata::default() }
 }
 
 /// Warns about the first document that contains a literal `[secret]` or several resources.
@@ -585,15 +596,6 @@ fn with_moved_rules(rules: &Rc<Rules>, aligned: &AlignedPair, marked: &[StateSec
     Rc::new(Rules::clone(rules).before(copies))
 }
 
-/// The documents to search for sensitivity marks.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum StateSearch {
-    Skip,
-    /// The old and new documents are already known to have none.
-    OtherDocuments,
-    All,
-}
-
 /// Bundles a decision with the context for displaying it. `originals` are the documents before alignment, if it
 /// changed them.
 fn reviewed_resource(
@@ -609,7 +611,8 @@ fn reviewed_resource(
         originals.map(|originals| &originals.old),
         originals.map(|originals| &originals.new),
     ];
-    let display = display_context(&documents, &other_documents, state_search, &decision);
+    let others = other_documents.into_iter().flatten().cloned().collect();
+    let display = display_context(&documents, others, state_search, &decision);
 
     ReviewedResource {
         documents,
@@ -620,45 +623,4 @@ fn reviewed_resource(
         first_finding: 0,
         cache: ReviewCache::default(),
     }
-}
-
-/// Collects the secrets of all documents.
-fn display_context(
-    documents: &Documents,
-    other_documents: &[Option<&Rc<Document>>],
-    state_search: StateSearch,
-    decision: &ResourceDecision,
-) -> DisplayContext {
-    let searches_state = state_search != StateSearch::Skip;
-    let mut lacks_state_secrets = searches_state;
-    let rules = decision.sites.differences.rules();
-    let unread = documents.excerpt.as_ref().map(|excerpt| unread_secrets(excerpt, rules));
-    let mut texts = unread.unwrap_or_default();
-
-    let compared =
-        [&documents.old, &documents.new].map(|document| (document, state_search == StateSearch::All));
-    let others = other_documents.iter().flatten().map(|document| (*document, searches_state));
-    let all = compared.into_iter().chain(others);
-    for (document, needs_search) in all.clone() {
-        texts.add_listed(document, &decision.plan_metadata.secrets, None);
-        if !needs_search || !may_have_state_secrets(document) {
-            texts.add_of(document, rules);
-            continue;
-        }
-
-        lacks_state_secrets = false;
-        if documents.excerpt.is_none() {
-            texts.add_except_settings(document, rules);
-        } else {
-            // In an excerpt, mask even the secret values that look like plain settings: the omitted lines may
-            // use one as a credential.
-            texts.add_of(document, rules);
-            texts.add_state(document);
-        }
-    }
-    for (document, _) in all {
-        texts.add_reused_settings(document);
-    }
-
-    DisplayContext { secret_texts: Rc::new(texts), lacks_state_secrets, ..DisplayContext::default() }
 }

@@ -203,7 +203,7 @@ fn unmasked_value(reviewed: &ReviewedResource, path: &Path) -> Option<String> {
     let rules = reviewed.decision().sites.differences.rules();
     let is_masked =
         [old, new].iter().any(|side| reviewed.explained.masking.reason_at(rules, side, path).is_some());
-    if is_masked || reviewed.credentials().are_in(new, node) {
+    if is_masked {
         return None;
     }
     Some(new.raw(node).to_owned())

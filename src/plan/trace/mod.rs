@@ -28,6 +28,7 @@ mod id;
 mod problems;
 mod renames;
 mod review;
+mod secrets;
 mod set;
 mod summary;
 mod values;
@@ -53,7 +54,7 @@ pub use values::resource_values::ResourceValues;
 use crate::model::{Plan, ResourceChange, Section};
 use crate::resource::ReviewedResource;
 use crate::schema::{Action, Affects, Outcome, PlanCause, Resource, SuggestedOutcomes};
-use crate::secrets::SecretTexts;
+use crate::secrets::{GuessedSecrets, SecretTexts};
 use analysis::caches::AnalysisCaches;
 use diffs::caches::DiffCaches;
 use evaluate::resource::ResourceOutcome;
@@ -68,6 +69,7 @@ use values::caches::ValueCaches;
 pub struct ReviewedPlan {
     inputs: PlanInputs,
     rule_text: Option<Vec<u8>>,
+    guessed_secrets: Rc<GuessedSecrets>,
 
     /// One for each change of the plan.
     resources: Vec<ResourceOutcome>,

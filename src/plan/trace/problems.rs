@@ -24,7 +24,7 @@ impl ReviewedPlan {
                 .chain(&self.problems)
                 .all(|problem| problem.code.severity() != Severity::Error);
 
-        let redactor = LazyCell::new(|| TableRedactor::new(&self.inputs.plan, self.secret_texts()));
+        let redactor = LazyCell::new(|| TableRedactor::new(self.secret_texts()));
         let reported = |stack: &Stack| Stack {
             complete: stack.complete && is_read,
             access_tables: stack.access_tables.iter().map(|table| redactor.redacted(table)).collect(),

@@ -9,18 +9,14 @@ use super::graph::cascade;
 use super::graph::cascade::{DependencyGraph, caused_by};
 use super::graph::fixpoint::PlanInputs;
 use super::id::{ChangeId, with_ids};
+use super::secrets::PlanSecrets;
 use super::values::caches::ValueCaches;
 use crate::model::{Plan, ResourceChange};
 use crate::read::dispatch::many_resources_warning;
 use crate::resource::{PlanRules, ReviewedResource, limits};
 use crate::schema::{Action, Certainty, LinkKind, Options, ReplaceOrder, Resource};
-use crate::secrets::{NameKind, SecretTexts, plain_attribute};
-use json_diff::diagnostic::{Code, Problem, Span};
-use json_diff::json::Limits;
-use json_diff::path::Path;
-use json_diff::path_set::PatternSet;
-use json_diff::pulumi_value;
-use resource_diff::syntax::cursor::Cursor;
+use crate::secrets::GuessedSecrets;
+use json_diff::diagnostic::{Code, Problem};
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -33,25 +29,26 @@ impl ReviewedPlan {
         budget: &CacheBudget,
     ) -> ReviewedPlan {
         let graph = Rc::new(DependencyGraph::new(&plan.changes));
-        ReviewedPlan::with_graph(plan, graph, rules, options, budget)
+        ReviewedPlan::with_graph(plan, graph, None, rules, options, budget)
     }
 
     /// Reevaluates the same plan.
     pub fn decide(&self, rules: Option<Vec<u8>>, options: Options, budget: &CacheBudget) -> ReviewedPlan {
         let PlanInputs { plan, graph, .. } = &self.inputs;
-        ReviewedPlan::with_graph(Rc::clone(plan), Rc::clone(graph), rules, options, budget)
+        let guessed = Some(Rc::clone(&self.guessed_secrets));
+        ReviewedPlan::with_graph(Rc::clone(plan), Rc::clone(graph), guessed, rules, options, budget)
     }
 
     /// Evaluates every resource, first in isolation and then with its dependencies, and finds the root of each cascade.
     fn with_graph(
         plan: Rc<Plan>,
         graph: Rc<DependencyGraph>,
+        guessed_secrets: Option<Rc<GuessedSecrets>>,
         rule_text: Option<Vec<u8>>,
         options: Options,
         budget: &CacheBudget,
     ) -> ReviewedPlan {
         let rules = PlanRules::new(rule_text.clone());
-        let mut secret_texts = secrets_beside(&plan, limits(options.limits));
         let mut inputs = PlanInputs {
             plan,
             graph,
@@ -62,7 +59,9 @@ impl ReviewedPlan {
             cache: RefCell::new(ResourceCache::new(budget)),
         };
 
-        let (alone, problems) = evaluate_in_isolation(&inputs, &mut secret_texts);
+        let mut secrets = PlanSecrets::new(&inputs.plan, limits(inputs.options.limits), guessed_secrets);
+        let (alone, problems) = evaluate_in_isolation(&inputs, &mut secrets);
+        let (secret_texts, guessed_secrets) = secrets.finish();
         inputs.secret_texts = Rc::new(secret_texts);
         let mut resources = inputs.decide_all(alone);
         inherit_provider_certainty(&inputs, &mut resources);
@@ -78,6 +77,7 @@ impl ReviewedPlan {
         ReviewedPlan {
             inputs,
             rule_text,
+            guessed_secrets,
             resources,
             parents,
             roots,
@@ -97,15 +97,16 @@ fn cascade_roots(parents: &[Option<ChangeId>]) -> Vec<ChangeId> {
     cascade::roots(&positions).into_iter().map(ChangeId::at).collect()
 }
 
-/// Evaluates each resource without the effects of its dependencies, and adds its secrets to `secret_texts`.
+/// Evaluates each resource without the effects of its dependencies, and adds its secrets to `secrets`.
 fn evaluate_in_isolation(
     inputs: &PlanInputs,
-    secret_texts: &mut SecretTexts,
+    secrets: &mut PlanSecrets,
 ) -> (Vec<ResourceOutcome>, Vec<Problem>) {
     let mut outcomes = Vec::with_capacity(inputs.plan.changes.len());
     let mut problems = Vec::new();
     for (index, change) in with_ids(&inputs.plan.changes) {
         if let Some(unchanged) = inputs.unchanged(index) {
+            secrets.add_unchanged(change);
             outcomes.push(unchanged);
             continue;
         }
@@ -114,7 +115,7 @@ fn evaluate_in_isolation(
         let reviewed = inputs.review(index, &effects);
         match &reviewed {
             Ok(reviewed) => {
-                add_secrets(secret_texts, change, reviewed);
+                secrets.add_reviewed(change, reviewed);
                 problems.extend(repeated_key(change, reviewed));
                 if change.stated.is_none() && change.r#type.is_empty() {
                     problems.extend(many_resources_warning(&reviewed.documents.old));
@@ -165,32 +166,6 @@ fn confirm_deleted_dependents(plan: &Plan, resources: &mut [ResourceOutcome]) {
             && let Some(happens) = &mut resources[index].resource.happens
         {
             happens.certainty = Certainty::Definite;
-        }
-    }
-}
-
-/// Collects a plan's secrets outside the compared values.
-fn secrets_beside(plan: &Plan, limits: Limits) -> SecretTexts {
-    let read = |span: &Span| pulumi_value::read_part(&plan.source, *span, limits).ok();
-    let mut texts = SecretTexts::default();
-    for document in plan.secrets.iter().filter_map(read) {
-        texts.add(&Rc::new(document), &PatternSet::from_iter([Path::default()]));
-    }
-    for document in plan.marked.iter().filter_map(read) {
-        texts.add_declared(&document);
-    }
-    texts
-}
-
-/// Collects the secrets in a resource's values.
-fn add_secrets(texts: &mut SecretTexts, change: &ResourceChange, reviewed: &ReviewedResource) {
-    let listed = &reviewed.decision().plan_metadata.secrets;
-    for document in [&reviewed.documents.old, &reviewed.documents.new] {
-        texts.add_listed(document, listed, plain_attribute(&change.r#type, Cursor::root(document)));
-        texts.add_credentials(document, document.root(), NameKind::Plain);
-        texts.add_of(document, reviewed.decision().sites.differences.rules());
-        if change.tool.lists_own_resources || reviewed.decision().plan_metadata.stated.is_none() {
-            texts.add_state(document);
         }
     }
 }

@@ -19,7 +19,7 @@ pub struct PlanSet {
     members: Vec<SetMember>,
     unread: Vec<UnreadInput>,
     secrets: Rc<SecretTexts>,
-    /// Secrets of a report that this one is compared with.
+    /// Secrets of a report that this one is compared with or derived from.
     foreign_secrets: SecretTexts,
 }
 
@@ -71,7 +71,11 @@ impl PlanSet {
     pub fn decide(&self, rules: Option<&[u8]>, options: &Options) -> PlanSet {
         let budget = CacheBudget::default();
         let review = |plan: &ReviewedPlan| plan.decide(rules.map(<[u8]>::to_vec), options.clone(), &budget);
-        self.rebuild(&review, self.foreign_secrets.clone())
+
+        // Keep hiding the secrets that only the earlier provider facts knew.
+        let had_facts = self.members.iter().any(|member| member.plan.inputs.options.facts.is_some());
+        let kept = if had_facts && options.facts.is_none() { &*self.secrets } else { &self.foreign_secrets };
+        self.rebuild(&review, kept.clone())
     }
 
     /// Returns the same review with more secrets masked.

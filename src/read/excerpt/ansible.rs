@@ -35,7 +35,7 @@ pub fn read(source: &Source, limits: Limits) -> Option<ExcerptPair> {
     let excerpt = Excerpt {
         notes,
         header: Some(LineDiffHeader::default()),
-        secrets: paths_in_partial(documents.each_ref()),
+        secrets: paths_in_partial(documents.each_ref(), &[Vec::new(), Vec::new()]),
         ..Excerpt::default()
     };
     Some(ExcerptPair { documents, excerpt, objects: Vec::new() })

@@ -54,10 +54,10 @@ pub fn read_pasted(
 
     let documents = mark_omitted([old, new], limits);
     let is_partial = [old_note, new_note].into_iter().flatten().any(|note| note != ESCAPED);
-    let secrets = if is_partial { paths_in_partial(documents.each_ref()) } else { Vec::new() };
     let after_gaps = Rc::new(documents.each_ref().map(|document| {
         document.source().original().map(|input| ranges_after_gaps(input.text())).unwrap_or_default()
     }));
+    let secrets = if is_partial { paths_in_partial(documents.each_ref(), &after_gaps) } else { Vec::new() };
     Ok(ExcerptPair {
         documents,
         excerpt: Excerpt { notes, secrets, after_gaps, ..Excerpt::default() },

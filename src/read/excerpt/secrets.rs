@@ -11,6 +11,7 @@ use json_diff::path::{Path, Step, is_hidden_parent};
 use json_diff::pulumi_value::OMITTED;
 use resource_diff::syntax::cursor::Cursor;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::rc::Rc;
 
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
@@ -62,8 +63,11 @@ pub struct SecretScope {
 
 type Scopes = BTreeMap<Path, Rc<SecretScope>>;
 
+/// The parts of the old and the new input that follow an unindented `...`.
+type Gaps = [Vec<Range<usize>>; 2];
+
 /// For two documents that may omit members, such as their `kind`.
-pub fn paths_in_partial(documents: [&Document; 2]) -> Vec<(Path, SecretEvidence)> {
+pub fn paths_in_partial(documents: [&Document; 2], gaps: &Gaps) -> Vec<(Path, SecretEvidence)> {
     let kinds = documents.map(|document| Cursor::root(document).text_of("kind"));
     let shown: Vec<&str> =
         kinds.iter().flatten().map(String::as_str).filter(|kind| *kind != OMITTED).collect();
@@ -80,7 +84,39 @@ pub fn paths_in_partial(documents: [&Document; 2]) -> Vec<(Path, SecretEvidence)
 
     let mut scopes = BTreeMap::new();
     scopes.insert(Path::default(), Rc::new(SecretScope { kind, ..SecretScope::default() }));
-    paths(documents, &scopes)
+    [paths(documents, &scopes), paths_after_gaps(documents, gaps)].concat()
+}
+
+/// The values of a Secret that follow a gap, which may hide the line `data:`.
+fn paths_after_gaps(documents: [&Document; 2], gaps: &Gaps) -> Vec<(Path, SecretEvidence)> {
+    let is_secret = |object: Cursor| object.text_of("kind").as_deref() == Some("Secret");
+    let roots = documents.map(Cursor::root);
+    if !roots.iter().any(|root| is_secret(*root) || root.elements().any(is_secret)) {
+        return Vec::new();
+    }
+
+    let mut found = Vec::new();
+    for (root, gaps) in roots.into_iter().zip(gaps) {
+        let mut pending = vec![(root, Vec::new())];
+        while let Some((value, steps)) = pending.pop() {
+            if value.has("apiVersion") && value.has("kind") && !is_secret(value) {
+                continue;
+            }
+
+            let below = |step| [&steps[..], &[step]].concat();
+            let members = value.members().filter(|(key, _)| !METADATA.contains(&key.as_str()));
+            pending.extend(members.map(|(key, member)| (member, below(Step::Key(key)))));
+            pending.extend(
+                value.elements().zip(0..).map(|(element, index)| (element, below(Step::Index(index)))),
+            );
+
+            let offset = value.location().0.source().original_offset(value.span().start) as usize;
+            if may_be_secret(value) && gaps.iter().any(|gap| gap.contains(&offset)) {
+                found.push((Path(steps), SecretEvidence::Suspect));
+            }
+        }
+    }
+    found
 }
 
 pub fn paths(documents: [&Document; 2], scopes: &Scopes) -> Vec<(Path, SecretEvidence)> {
@@ -177,11 +213,14 @@ impl SecretPlace<'_> {
     }
 }
 
+fn may_be_secret(value: Cursor) -> bool {
+    matches!(value.kind(), NodeKind::String | NodeKind::Number)
+        && value.json() != "\"\""
+        && !is_omitted(value)
+}
+
 fn evidence_for(value: Cursor, place: SecretPlace, path: &Path) -> Option<SecretEvidence> {
-    if !matches!(value.kind(), NodeKind::String | NodeKind::Number)
-        || value.json() == "\"\""
-        || is_omitted(value)
-    {
+    if !may_be_secret(value) {
         return None;
     }
     if place.evidence.is_some() || !place.is_below_hidden_parent {

@@ -4,7 +4,7 @@ use crate::providers::pulumi_engine;
 use crate::resource::explain::{Explainer, Explanation, SideLabels};
 use crate::resource::verdict::ResourceDecision;
 use crate::schema::Outcome;
-use crate::secrets::{Masking, SecretTexts, add_differing_credentials, state_secrets};
+use crate::secrets::{Masking, ReportSecrets, state_secrets};
 use json_diff::diff::{DocumentRefs, PairId};
 use json_diff::path::Path;
 use json_diff::path_set::PatternSet;
@@ -13,15 +13,13 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// Plan-wide context for each resource's messages.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 pub struct DisplayContext {
     pub labels: SideLabels,
-    /// Contents of the secret values of the whole plan.
-    pub secret_texts: Rc<SecretTexts>,
+    /// The secrets of the whole input.
+    pub secrets: ReportSecrets,
     /// Whether all documents were already searched for Terraform's sensitivity marks, and have none.
     pub lacks_state_secrets: bool,
-    /// Whether `secret_texts` includes the unmarked credentials.
-    pub has_credentials: bool,
 }
 
 /// A decision and its lazily computed explanation.
@@ -66,14 +64,7 @@ pub fn masking(decision: &ResourceDecision, display: &DisplayContext) -> Masking
         decision.plan_metadata.secrets.paths().list(),
         display.lacks_state_secrets,
     );
-    let mut texts = Rc::clone(&display.secret_texts);
-    if !display.has_credentials {
-        add_differing_credentials(
-            Rc::make_mut(&mut texts),
-            &decision.sites,
-            decision.plan_metadata.wrapper_kind,
-        );
-    }
+    let texts = Rc::clone(display.secrets.all());
     let metadata = &decision.plan_metadata;
     let masking = Masking::new(&decision.options.reveal, paths, texts, r#type);
     masking.in_plan(metadata.undisplayed.clone(), metadata.secrets_follow_moves, metadata.wrapper_kind)

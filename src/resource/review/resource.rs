@@ -12,7 +12,7 @@ use crate::schema::{
     Action, ChangedBy, DiffRow, FieldAction, Finding, FindingDetail, Grade, Group, Outcome, PropertyDiff,
     ReallyChanges, Resource, SuggestedOutcomes, UnlistedKeys, UnlistedKind, Verdict,
 };
-use crate::secrets::SecretTexts;
+use crate::secrets::ReportSecrets;
 use indexmap::IndexMap;
 use json_diff::diff::GAP;
 use json_diff::path::Path;
@@ -39,7 +39,6 @@ pub struct ReviewCache {
     differences: OnceCell<Vec<AssessedDifference>>,
     three_way_findings: OnceCell<Vec<Finding>>,
     knowledge: OnceCell<ResourceKnowledge>,
-    credentials: OnceCell<SecretTexts>,
     pub(super) pair_rows: OnceCell<Vec<DiffRow>>,
     pub(super) siblings: super::rows::SiblingCache,
     three_way_suggestions: OnceCell<Vec<ThreeWaySuggestion>>,
@@ -47,31 +46,10 @@ pub struct ReviewCache {
 }
 
 impl ReviewedResource {
-    /// The credentials that an unchanged value may repeat. For two documents, masking searches only the differences.
-    pub fn credentials(&self) -> &SecretTexts {
-        self.cache.credentials.get_or_init(|| {
-            let mut texts = SecretTexts::default();
-            if !self.explained.display.has_credentials {
-                for document in [&self.documents.old, &self.documents.new] {
-                    texts.add_credentials(
-                        document,
-                        document.root(),
-                        self.decision().plan_metadata.wrapper_kind,
-                    );
-                }
-            }
-            texts
-        })
-    }
-
     /// The same decision, to be shown with the secrets and credentials of the whole input. Nothing that was derived without them is kept.
     #[must_use]
-    pub fn with_secrets(self, secret_texts: &Rc<SecretTexts>, first_finding: u32) -> ReviewedResource {
-        let display = DisplayContext {
-            secret_texts: Rc::clone(secret_texts),
-            has_credentials: true,
-            ..self.explained.display.clone()
-        };
+    pub fn with_secrets(self, secrets: impl Into<ReportSecrets>, first_finding: u32) -> ReviewedResource {
+        let display = DisplayContext { secrets: secrets.into(), ..self.explained.display.clone() };
         let explained = ExplainedDecision::new(Rc::clone(self.decision()), display);
         ReviewedResource { explained, first_finding, cache: ReviewCache::default(), ..self }
     }

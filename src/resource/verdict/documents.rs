@@ -6,6 +6,7 @@ use crate::read::objects::StreamPart;
 use crate::schema::{Action, LimitOptions};
 use json_diff::diff::DocumentRefs;
 use json_diff::json::{Document, Limits};
+use json_diff::path::Path;
 use resource_diff::decide::lifecycle;
 use std::rc::Rc;
 
@@ -30,6 +31,14 @@ pub struct Documents {
     /// If they are one of those objects, its name.
     pub object_name: Option<Rc<str>>,
     pub stream: Option<StreamPart>,
+    /// What the types and provider facts of earlier comparisons of these documents hid.
+    pub earlier_secrets: Vec<Rc<EarlierSecrets>>,
+}
+
+/// Sensitive paths, and the two documents in the shape to which they refer.
+pub struct EarlierSecrets {
+    pub documents: [Rc<Document>; 2],
+    pub paths: Vec<Path>,
 }
 
 impl Documents {
@@ -46,6 +55,7 @@ impl Documents {
             objects: None,
             object_name: None,
             stream: None,
+            earlier_secrets: Vec::new(),
         }
     }
 

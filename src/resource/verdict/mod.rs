@@ -15,7 +15,7 @@ mod secret_keys;
 mod three_way;
 mod undisplayed;
 
-pub use documents::{Documents, limits};
+pub use documents::{Documents, EarlierSecrets, limits};
 pub use plan_metadata::{NewIs, PlanMetadata, PlanMismatch, UPSTREAM_REASONS, Upstream};
 pub use resource::ResourceDecision;
 pub use rule_selection::{PairRules, PlanRules, ReadRules};

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 /// Shorter words are abbreviations or versions.
-const MIN_LENGTH: usize = 10;
+pub const MIN_LENGTH: usize = 10;
 
 /// Shorter words are not access tokens.
 pub const MIN_TOKEN: usize = 20;

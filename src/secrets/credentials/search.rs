@@ -1,9 +1,9 @@
 //! Finds the credentials and the copies of secrets in a value and in the documents embedded in it, and replaces them.
 
 use super::generated::{generated_words, is_base64};
-use super::text::{FoundCredential, credentials};
+use super::text::{FoundCredential, credentials, is_plain_text};
 use crate::secrets::memo::TextMemo;
-use crate::secrets::names::{NameKind, is_secret_name};
+use crate::secrets::names::NameKind;
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
 use json_diff::pulumi_value;
 use resource_diff::normalize::{base64_decoded, is_empty};
@@ -20,9 +20,6 @@ const MIN_ENCODED: usize = 16;
 /// A line of Base64 that is at least this long may be continued on the next.
 const MIN_WRAPPED: usize = 40;
 
-/// Text that marks a secret in a plan, a state or a template.
-const MARKS: [&str; 2] = [pulumi_value::signature::SECRET, "NoEcho"];
-
 thread_local! {
     /// Texts without credentials.
     static CLEAN: TextMemo<()> = const { TextMemo::new() };
@@ -33,7 +30,7 @@ type Copies<'s> = &'s dyn Fn(&str) -> Vec<Range<usize>>;
 
 pub struct CredentialSearch<'s> {
     pub copies: Option<Copies<'s>>,
-    /// Takes each credential and the kind of its name, and returns its placeholder.
+    /// Takes each credential and the kind of its name, and returns its placeholder. With `NameKind::Data`, the credential is JSON.
     pub replace: &'s mut dyn FnMut(&str, NameKind) -> &'static str,
 }
 
@@ -56,7 +53,7 @@ impl CredentialSearch<'_> {
                     || pulumi_value::is_declared_secret(document, node)
                     || pulumi_value::is_literal_mask(document, node) =>
                 {
-                    Some((self.replace)(document.raw(node), NameKind::Related).to_owned())
+                    Some((self.replace)(document.raw(node), NameKind::Data).to_owned())
                 }
                 NodeKind::Map => {
                     for member in document.members(node) {
@@ -64,7 +61,9 @@ impl CredentialSearch<'_> {
                         if let Some(key) = self.text(&key, depth) {
                             edits.push((document.span(member.key), json::quoted(&key)));
                         }
-                        pending.push((member.value, kind.member_in(document, node, &key)));
+                        if !is_empty(document, member.value) {
+                            pending.push((member.value, kind.member_in(document, node, &key)));
+                        }
                     }
                     None
                 }
@@ -97,6 +96,10 @@ impl CredentialSearch<'_> {
     }
 
     fn text(&mut self, text: &str, depth: u32) -> Option<String> {
+        if self.copies.is_none() && is_plain_text(text) {
+            return None;
+        }
+
         // Skip the cache of clean texts when searching for copies or inside an embedded document: the result
         // then depends on more than the text.
         if self.copies.is_some() || depth > 0 {
@@ -180,32 +183,6 @@ pub fn credentials_in(document: &Document, node: NodeId, kind: NameKind) -> Vec<
     };
     CredentialSearch { copies: None, replace }.redacted(document, node, kind);
     found
-}
-
-/// Whether an input in any format has a credential, a secret's name or a sensitivity mark. A false alarm is better than a miss.
-pub fn may_hold_secret(input: &str) -> bool {
-    let mut words =
-        input.split(|character: char| !character.is_ascii_alphanumeric() && !"_-".contains(character));
-    MARKS.iter().any(|mark| input.contains(mark))
-        || words.any(is_secret_name)
-        || input.split("sensitive").skip(1).any(is_sensitivity_mark)
-        || CredentialSearch { copies: None, replace: &mut |_, _| "" }.text(input, 0).is_some()
-}
-
-/// Takes the text after `sensitive`, as in `"after_sensitive": {"a": true}` and `"sensitive_attributes": [[`.
-fn is_sensitivity_mark(after: &str) -> bool {
-    let Some((key, value)) = after.split_once(':') else { return false };
-    let mut depth = 0_i32;
-    let value = value.trim_ascii_start().split(|mark| {
-        depth += i32::from(matches!(mark, '{' | '[')) - i32::from(matches!(mark, '}' | ']'));
-        depth <= 0 && matches!(mark, ',' | '}' | ']')
-    });
-    let value = value.into_iter().next().unwrap_or_default();
-    match key.trim_end_matches(['"', '\\', ' ']) {
-        "" | "_values" => value.contains("true"),
-        "_attributes" => value.contains('{'),
-        _ => false,
-    }
 }
 
 /// Locates the words that may be Base64, which may be wrapped and indented.
@@ -312,24 +289,6 @@ mod tests {
         );
     }
 
-    #[test]
-    fn inputs_that_may_hold_a_secret() {
-        for (input, expected) in [
-            (r#"{"DB_PASS": "a", "size": 1}"#, true),
-            ("authorization: a", true),
-            (r#"{"url": "postgres://app:hunter2@db"}"#, true),
-            (r#"{"after_sensitive": {"a": {}, "b": [true]}}"#, true),
-            (r#"{"sensitive_attributes": [[{"value": "a"}]]}"#, true),
-            (
-                r#"{"after_sensitive": {"a": {}}, "sensitive": false, "sensitive_attributes": [], "b": true}"#,
-                false,
-            ),
-            (r#"{"max_tokens": 1}"#, false),
-        ] {
-            assert_eq!(may_hold_secret(input), expected, "{input}");
-        }
-    }
-
     proptest! {
         #[test]
         fn no_nesting_uncovers_a_password(password in "[ -~é\n]{0,6}", layers in prop::collection::vec(0..4, 0..10)) {
@@ -347,8 +306,9 @@ mod tests {
         }
 
         #[test]
-        fn any_text_is_searched(text in "(sensitive|_values|QUJDREVGR0hJSktMTU5PUFFS|cGFzc3dvcmQ9aHVudGVy|token|é|[\"=:,\\[\\]{} \r\n]){0,20}") {
-            prop_assert!(redacted(&json!(text)).is_none() || may_hold_secret(&text));
+        fn plain_text_has_no_credential(text in "(ghp_|hvs.|--token|password|QUJD|a1b2c3d4e5|[Zz:/*.-]){0,8}") {
+            let mut search = CredentialSearch { copies: None, replace: &mut |_, _| "#" };
+            prop_assert!(!is_plain_text(&text) || search.searched(&text, 0).is_none());
         }
     }
 }

@@ -7,7 +7,7 @@ use json_diff::path_set::PatternSet;
 /// Why a value is redacted, which decides whether its copies are too.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum SecretEvidence {
-    /// Its name is cut off. Only a credential in its content has copies.
+    /// Its name is cut off, so it counts as one with a weak name.
     Suspect,
     /// A name outside the document makes it a likely credential, as `credentials:` does after `@@`.
     Named(NameKind),
@@ -28,6 +28,15 @@ impl SecretList {
             evidence: vec![SecretEvidence::Declared; paths.len()],
             paths: paths.into_iter().collect(),
         }
+    }
+
+    #[must_use]
+    pub fn with_declared(self, paths: Vec<Path>) -> SecretList {
+        if paths.is_empty() {
+            return self;
+        }
+        let own = self.paths.list().iter().cloned().zip(self.evidence);
+        Vec::from_iter(own.chain(paths.into_iter().map(|path| (path, SecretEvidence::Declared)))).into()
     }
 
     /// The paths to redact.

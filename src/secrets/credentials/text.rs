@@ -4,17 +4,21 @@
 //! else after its line and all lines that may continue it.
 
 use super::commands::CommandScanner;
-use super::generated::{MIN_TOKEN, generated_words};
+use super::generated::{MIN_LENGTH, MIN_TOKEN, generated_words, looks_generated};
 use super::urls::url_passwords;
 use super::yaml_block::{QUOTES, describes_secret, redacted_parts};
 use crate::secrets::names::{
     NameKind, is_reference, is_secret_data, is_secure_type, is_variable_name, is_variable_value,
+    mentions_password,
 };
 use json_diff::json;
 use std::ops::Range;
 
 /// Longer words are not names.
 const MAX_NAME: usize = 128;
+
+/// A longer phrase before a colon is a sentence.
+const MAX_KEY_WORDS: usize = 3;
 
 /// Shorter values are settings, such as `~`.
 const MIN_VALUE: usize = 4;
@@ -42,6 +46,36 @@ pub type FoundCredential = (Range<usize>, NameKind);
 
 /// Locates all credentials in a text. The ranges are unordered and may overlap.
 pub fn credentials(text: &str) -> Vec<FoundCredential> {
+    located(text, TextKind::Value)
+}
+
+/// The same for a tool's error or warning, whose explanation must stay readable.
+pub fn credentials_in_message(text: &str) -> Vec<FoundCredential> {
+    located(text, TextKind::Message)
+}
+
+/// Rules out most names, IDs and ARNs in one pass: they have no assignment, token, generated word or Base64.
+pub fn is_plain_text(text: &str) -> bool {
+    let is_plain = |byte: u8| match byte {
+        b'a'..=b'z' | b'0'..=b':' | b'_' | b'.' | b'-' | b'/' | b'*' => true,
+        b'A'..=b'Z' => text.len() < MIN_LENGTH,
+        _ => false,
+    };
+    let has_token = || text.len() >= MIN_TOKEN && text.split([':', '/', '*']).any(is_token);
+    text.bytes().all(is_plain) && !has_token()
+}
+
+fn is_token(word: &str) -> bool {
+    word.len() >= MIN_TOKEN && TOKEN_PREFIXES.iter().any(|prefix| word.starts_with(prefix))
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum TextKind {
+    Value,
+    Message,
+}
+
+fn located(text: &str, text_kind: TextKind) -> Vec<FoundCredential> {
     let mut found = Vec::new();
     if text.len() < "pw=".len() + MIN_VALUE {
         return found;
@@ -63,7 +97,9 @@ pub fn credentials(text: &str) -> Vec<FoundCredential> {
     for (assignment, kind) in candidates {
         let Some(value) = scanner.value_of(assignment, kind) else { continue };
         let is_yaml_block = assignment.separator == Separator::Colon && value.start > assignment.line.end;
-        if is_yaml_block && kind.is_mechanism() {
+        if text_kind == TextKind::Message {
+            found.extend(scanner.part_in_message(assignment, value).map(|part| (part, kind)));
+        } else if is_yaml_block && kind.is_mechanism() {
             let parts = redacted_parts(text, assignment.line.end + 1..value.end);
             found.extend(parts.into_iter().map(|part| (part, NameKind::Related)));
         } else {
@@ -199,8 +235,11 @@ impl<'t> TextScanner<'t> {
             }
 
             let word = &text[at..at + length];
-            if length >= MIN_TOKEN && TOKEN_PREFIXES.iter().any(|prefix| word.starts_with(prefix)) {
+            if is_token(word) {
                 self.tokens.push(line.start + at..line.start + at + length);
+            }
+            if matches!(word, "key" | "code") && text[..at].ends_with(['?', '&']) {
+                self.read_parameter(line.start + at + length);
             }
 
             let position = WordPosition { line: &line, column: at, item };
@@ -209,9 +248,24 @@ impl<'t> TextScanner<'t> {
             }
 
             if length <= MAX_NAME {
-                self.read_name(word, position);
+                match spaced_key(text, at..at + length) {
+                    Some(column) => {
+                        self.read_name(&text[column..at + length], WordPosition { column, ..position })
+                    }
+                    None => self.read_name(word, position),
+                }
             }
             at += length;
+        }
+    }
+
+    /// Takes the end of `?key` or `?code`. These often hold an ordinary word, so only a generated value is a token.
+    fn read_parameter(&mut self, name_end: usize) {
+        let Some(rest) = self.text[name_end..].strip_prefix('=') else { return };
+        let is_end = |each: char| each.is_whitespace() || "&#\"'\\".contains(each);
+        let value = rest.split(is_end).next().unwrap_or_default();
+        if looks_generated(value) {
+            self.tokens.push(name_end + 1..name_end + 1 + value.len());
         }
     }
 
@@ -287,7 +341,7 @@ impl<'t> TextScanner<'t> {
     }
 
     fn kind_of(&self, assignment: &Assignment) -> Option<NameKind> {
-        let kind = if is_secret_data(assignment.name) {
+        let kind = if assignment.name == "data" {
             self.manifests.binary_search(&assignment.document).ok().map(|_| NameKind::Related)?
         } else if is_variable_value(assignment.name) {
             self.variables.iter().take(MAX_CANDIDATES).find(|(item, _)| *item == assignment.item)?.1
@@ -295,6 +349,35 @@ impl<'t> TextScanner<'t> {
             assignment.kind
         };
         kind.is_secret().then_some(kind)
+    }
+
+    /// Narrows a value in a message to its quoted text or its first word. `None` if the name is part of a sentence, as in
+    /// `ExpiredToken: the session has ended` and `secret "shop" not found`.
+    fn part_in_message(&self, assignment: &Assignment, value: Range<usize>) -> Option<Range<usize>> {
+        let Assignment { name, kind, separator, .. } = *assignment;
+        let (before, rest) = self.text.split_at(assignment.value);
+        let is_quoted = rest.trim_start_matches('\\').starts_with(QUOTES);
+        let is_sentence = match separator {
+            Separator::Tag => return Some(value),
+            Separator::Colon => !is_quoted && kind.is_secret() && kind != NameKind::Header,
+            Separator::Equals => {
+                let follows_word = before.trim_end().ends_with(name) && !name.starts_with("--");
+                kind == NameKind::Credential && follows_word && !mentions_password(name)
+            }
+        };
+        if is_sentence {
+            return None;
+        }
+
+        let inside = assignment.value + 1;
+        if rest.starts_with(QUOTES)
+            && let Some(end) = closing_quote(self.text, inside, &rest[..1]).filter(|end| *end > inside)
+        {
+            return Some(inside..end);
+        }
+        let start = value.start.max(assignment.value);
+        let word = self.text[start..value.end].split(char::is_whitespace).next()?;
+        Some(start..start + word.trim_end_matches(['"', '\'', ':', ',']).len())
     }
 
     /// Locates a value, unless it is a setting or a reference.
@@ -446,6 +529,23 @@ impl<'t> TextScanner<'t> {
         }
         end
     }
+}
+
+/// The column of a secret's YAML key that has spaces, such as `API Key:`, if `word` is its last word.
+fn spaced_key(line: &str, word: Range<usize>) -> Option<usize> {
+    let is_last = line[word.end..].trim_start_matches(QUOTES).starts_with(':');
+    if !is_last || !line[..word.start].ends_with(' ') {
+        return None;
+    }
+
+    let is_in_key = |each: char| each.is_ascii_alphanumeric() || " _.".contains(each);
+    let before_key = line[..word.start].trim_end_matches(is_in_key);
+    let key = line[before_key.len()..word.end].trim_start();
+    let starts_entry =
+        before_key.trim_end_matches(QUOTES).trim_end().chars().last().is_none_or(|last| "-{,".contains(last));
+    let is_spaced = (2..=MAX_KEY_WORDS).contains(&key.split(' ').count());
+    let says_more = || NameKind::of(key).is_secret() && !NameKind::of(&line[word.clone()]).is_secret();
+    (starts_entry && is_spaced && says_more()).then_some(word.end - key.len())
 }
 
 fn is_credential(assignment: &Assignment, kind: NameKind, value: &str) -> bool {
@@ -614,6 +714,11 @@ mod tests {
         "password: \"XX\nXX\"\nhost: keep",
         "password: XX\n  XX\nhost: keep",
         "password: no XX\nhost: keep",
+        "service:\n  API Key: XXXX\n  host: keep",
+        "- \"API Key\": XXXX\n  host: keep",
+        "stringData:\n  license: XX\nhost: keep",
+        "https://example.com/run?code=XX1aXX2bXX3c&lang=keep",
+        "https://example.com/map?code=keep&key=XX1aXX2bXX3c",
         "password: |\n  XX\n\n  XX: XX\nhost: keep",
         "- password: >-\r\n    XX\r\n  host: keep",
         "password: !!binary |\n  XX\nhost: keep",

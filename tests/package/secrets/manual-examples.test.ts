@@ -1,4 +1,4 @@
-// The rows and examples of the tables in docs/redaction.md, in the order of that page.
+// What docs/redaction.md says is hidden or printed, with the cases at each boundary, in the order of that page.
 
 import { describe, expect, test } from "vitest";
 import { type Comparison, compare, type Plan, review, reviewTemplates, toMarkdown, toText } from "whyreplace";
@@ -108,6 +108,25 @@ describe("copies", () => {
     ["zq7wxk2v", "hidden"],
   ])("the declared secret %s inside longer text is %s", (secret, fate) => {
     expect(fateOf(secret, declared(secret, `before${secret}after`))).toBe(fate);
+  });
+
+  test.each([
+    ["Xk29!a", "app/Xk29!a@db1", "hidden"],
+    ["Xk29!a\n", "app/Xk29!a@db1", "hidden"],
+    ["Xk29!a", '{"login":"app\\nXk29!a"}', "hidden"],
+    ["Xk29!a", "app/Xk29!ab@db1", "printed"],
+    ["otter", "app/otter@db1", "printed"],
+    ["73195", "app/73195@db1", "printed"],
+    ["v1.2", "shop:v1.2.3", "printed"],
+  ])("the short declared secret %j in %s is %s", (secret, note, fate) => {
+    expect(fateOf(secret.trim(), declared(secret, note))).toBe(fate);
+  });
+
+  test.each([
+    ["cedar gate\namber door", "open cedar gate\r\namber door now"],
+    ["cedar gate\r\namber door", "open cedar gate\namber door now"],
+  ])("a copy of %j with other line endings is hidden", (secret, note) => {
+    expect(fateOf("amber door", declared(secret, note))).toBe("hidden");
   });
 
   test.each([

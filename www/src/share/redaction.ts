@@ -1,4 +1,4 @@
-// Removes information from a report before it is shared, and detects input that is unsafe to share.
+// Removes information from a report before it is shared.
 
 import type {
   Conclusion,
@@ -25,27 +25,8 @@ import type {
   PlanCause,
   Resource,
 } from "#package/model/report.js";
-import { isPlan, withOthers } from "#package/model/resources.js";
+import { isPlan } from "#package/model/resources.js";
 import { QUOTED_KEY, SEGMENT, SELECTOR_MEMBER } from "#package/text/path-syntax.js";
-import { pluralize } from "#package/text/strings.js";
-
-/**
- * Why sharing the documents could expose a secret, if it could. `mayHoldSecret` is the core's judgment of the documents, or
- * true if they could not be searched.
- */
-export function secretWarning(mayHoldSecret: boolean, report: PlainReport | undefined): string | undefined {
-  const resources = report === undefined ? [] : withOthers(report);
-  const sensitive = resources
-    .flatMap(({ findings, values }) => [
-      ...findings.flatMap((row) => [row.old, row.new, row.remote]),
-      ...values.map(({ value }) => value),
-    ])
-    .filter((value) => value?.masked);
-  if (sensitive.length > 0)
-    return `Anyone with this link can read ${pluralize(sensitive.length, "sensitive value")}.`;
-  if (report !== undefined && !mayHoldSecret) return undefined;
-  return "The input may contain a password, token or key. Anyone with this link can read it.";
-}
 
 /** Removes source ranges, which reveal the length of redacted values. */
 export function withoutRanges(report: PlainReport): PlainReport {

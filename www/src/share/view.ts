@@ -8,6 +8,9 @@ import type { Draft, ShareController } from "./controller.js";
 
 const CHAT_LINK_LENGTH = 2000;
 
+const INPUT_WARNING =
+  "Nothing is redacted. Anyone with this link can read every password, token and key in the input.";
+
 const MODES = [
   ["values", "Full input", "The original input, rules and settings. Recipients can change the rules."],
   [
@@ -42,7 +45,7 @@ function dialogView(share: ShareController, draft: Draft): View {
     </p>
     <fieldset><legend class="visually-hidden">Link content</legend>${modes}</fieldset>
     <div aria-live="polite">
-      ${share.warning && showIf(draft.mode === "values", html`<p class="danger callout destroy">${share.warning}</p>`)}
+      ${showIf(draft.mode === "values", html`<p class="danger callout destroy">${INPUT_WARNING}</p>`)}
       ${linkView(share, draft)}
     </div>
     <p class="status" role="status">${draft.status}</p>

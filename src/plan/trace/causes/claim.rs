@@ -2,6 +2,7 @@
 
 use super::stack::StackPosition;
 use crate::schema::{EditSource, PlanCause, PlanCauseKind};
+use crate::secrets::NameKind;
 use json_diff::sort::Order;
 use std::collections::BTreeMap;
 
@@ -167,5 +168,15 @@ fn combined(claims: &[&Claim]) -> PlanCause {
         };
         cause.path = None;
     }
+    if names_credential(&cause) {
+        [cause.old, cause.new] = [None, None];
+    }
     cause
+}
+
+/// Whether a cause would show a value beside the name of a source such as `var.db_password`.
+fn names_credential(cause: &PlanCause) -> bool {
+    let values = || cause.old.iter().chain(&cause.new).map(|json| json.trim_matches('"'));
+    let mut kinds = cause.sources.iter().map(|source| NameKind::of_variable(&source.name));
+    cause.kind == PlanCauseKind::Value && kinds.any(|kind| values().any(|value| kind.holds(value)))
 }

@@ -3,6 +3,7 @@
 pub mod cache;
 mod certainty;
 mod listed_state;
+pub mod named_secrets;
 pub mod no_op;
 pub mod resource;
 mod state_values;

@@ -25,18 +25,20 @@
 
 use super::certainty::certainty;
 use super::listed_state::listed_state;
+use super::named_secrets::{name_kind, secrets_of_output, uses_of_credentials};
 use super::state_values::{with_removed_inputs, with_state_values};
 use crate::model::{
     ChangeValues, ComparedSides, OldObject, Plan, ResourceChange, Section, SideSpans, unmarked_copies,
 };
 use crate::plan::trace::id::ChangeId;
 use crate::providers::facts::TypeFacts;
+use crate::providers::quirks::sensitive_attributes;
 use crate::resource::{
     DisplayContext, Documents, ExplainedDecision, NewIs, PlanMetadata, ResourceDecision, ReviewCache,
     ReviewedResource, SideLabels, StatedChanges, Upstream, limits,
 };
 use crate::schema::{Action, Event, Options, Outcome, ReplaceOrder, Resource, Verdict};
-use crate::secrets::{NameKind, SecretList, SecretTexts, unnamed_secrets};
+use crate::secrets::{SecretList, SecretTexts, unnamed_secrets};
 use json_diff::diagnostic::{Problem, Span};
 use json_diff::diff::ListMode;
 use json_diff::json::{self, Document, Limits, NodeId, ParseFailure, Source};
@@ -144,9 +146,8 @@ pub fn decide(
 
     let display = DisplayContext {
         labels: side_labels(plan, change),
-        secret_texts: Rc::clone(secret_texts),
+        secrets: secret_texts.into(),
         lacks_state_secrets: false,
-        has_credentials: true,
     };
     Ok(ReviewedResource {
         documents,
@@ -184,15 +185,18 @@ fn plan_metadata(
     // a stated action.
     let is_sum = matches!(&change.values, ChangeValues::Changes(changes) if !changes.is_empty())
         && !change.has_unknown_reason;
-    let sensitive =
-        type_facts.iter().flat_map(|facts| facts.sensitive_paths(&[&documents.old, &documents.new]));
+    let sides = [&*documents.old, &*documents.new];
+    let sensitive = match type_facts {
+        Some(facts) => facts.sensitive_paths(&sides).into_iter().collect(),
+        None => sensitive_attributes(&change.r#type, &sides),
+    };
     // A rule such as `keyed` can pair a secret list element with one at any other index. With such a rule,
     // widen each secret's path to all indexes.
     let is_rematched = rules.rules().iter().any(|rule| rule.words.iter().any(Term::is_of_containers));
     let widens_marks = change.terraform.secrets_follow_moves && is_rematched;
     let marked =
         change.secrets.iter().map(|path| if widens_marks { path.with_wildcards() } else { path.clone() });
-    let mut secrets: Vec<Path> = marked.chain(sensitive).collect();
+    let mut secrets: Vec<Path> = marked.chain(sensitive).chain(secrets_of_output(change, rules)).collect();
     let may_have_gaps = change.printed.is_redacted || documents.gaps.is_some();
     if may_have_gaps {
         secrets.extend(unnamed_secrets([&documents.old, &documents.new], &change.r#type, type_facts, rules));
@@ -213,6 +217,7 @@ fn plan_metadata(
             .chain(&change.cloudformation.masked_paths)
             .cloned()
             .chain(secrets.iter().flat_map(unmarked_copies))
+            .chain(uses_of_credentials(change, &documents.new))
             .collect(),
         secrets: SecretList::declared(secrets),
         redacted: change.printed.redacted_paths.iter().cloned().collect(),
@@ -226,7 +231,7 @@ fn plan_metadata(
             Section::Drift => NewIs::Service,
         },
         has_hidden_parents: false,
-        wrapper_kind: NameKind::default(),
+        wrapper_kind: name_kind(change),
         is_entry: change.tool.lists_own_resources && plan.sides == ComparedSides::Planned,
         live: None,
         consequences: consequences(plan, documents, change),

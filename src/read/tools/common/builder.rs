@@ -35,6 +35,7 @@ pub struct PlanBuilder<'s> {
     pub changes: Vec<ResourceChange>,
     pub secrets: Vec<Span>,
     pub marked: Vec<Span>,
+    pub named_values: Vec<(String, Span)>,
     pub problems: Vec<Problem>,
     pub is_past: bool,
 }
@@ -52,6 +53,7 @@ impl<'s> PlanBuilder<'s> {
             changes: Vec::new(),
             secrets: Vec::new(),
             marked: Vec::new(),
+            named_values: Vec::new(),
             problems: Vec::new(),
             is_past: false,
         }
@@ -63,12 +65,26 @@ impl<'s> PlanBuilder<'s> {
         }
 
         let source = self.finished_source();
-        let PlanBuilder { mark, stacks, changes, secrets, marked, problems, is_past, .. } = self;
+        let PlanBuilder { mark, stacks, changes, secrets, marked, named_values, problems, is_past, .. } =
+            self;
         let stacks = stacks.into_values().collect();
         let span = Span { start: 0, end: source.text().len() as u32 };
         let segments = vec![Segment { span, status: SegmentStatus::Read }];
         let sides = ComparedSides::Planned;
-        Plan { source, mark, format, stacks, changes, secrets, marked, segments, problems, is_past, sides }
+        Plan {
+            source,
+            mark,
+            format,
+            stacks,
+            changes,
+            secrets,
+            marked,
+            named_values,
+            segments,
+            problems,
+            is_past,
+            sides,
+        }
     }
 
     /// Adds a value that the input does not contain as JSON. Its span is readable only in the finished plan.

@@ -19,6 +19,8 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
             steps.add(step);
         } else if let Some(step) = step(builder, event, "resOutputsEvent") {
             complete_step(builder, &mut steps, step);
+        } else if let Some(prelude) = event.get("preludeEvent") {
+            super::preview::add_configuration(builder, prelude);
         }
     }
 

@@ -23,6 +23,14 @@ pub fn warns_of_partial_preview(diagnostic: Cursor) -> bool {
         && diagnostic.text_of("message").is_some_and(|message| is_partial_preview_warning(&message))
 }
 
+/// Records the stack's configuration, in which a password need not be marked. A key's namespace says nothing about its value.
+pub fn add_configuration(builder: &mut PlanBuilder, holder: Cursor) {
+    for (key, value) in holder.members_of("config") {
+        let name = key.split_once(':').map_or(key.as_str(), |(_, name)| name);
+        builder.named_values.push((name.to_owned(), value.span()));
+    }
+}
+
 /// Adds the steps of `pulumi preview --json` to the plan, as planned changes or as drift.
 pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     let mut steps = Steps::default();
@@ -30,6 +38,7 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     let mut unchecked = UncheckedUpdates::default();
     let mut is_partial = false;
     for digest in documents(roots) {
+        add_configuration(builder, digest);
         builder.expect_list(digest, "steps");
         let read: Vec<_> = digest
             .elements_of("steps")

@@ -174,10 +174,9 @@ impl<'r> Labeler<'r> {
         }
 
         let is_visible = |steps: &[Step]| {
-            let credentials = reviewed.credentials();
             let (masking, rules) =
                 (&reviewed.explained.masking, reviewed.decision().sites.differences.rules());
-            values.iter().all(|element| masking.shows_unchanged(rules, credentials, *element, path, steps))
+            values.iter().all(|element| masking.shows_unchanged(rules, *element, path, steps))
         };
         let keys = reviewed.declared_keys(&list);
         let siblings = self.siblings.entry(list).or_insert_with(|| reviewed.siblings(lists, is_excerpt));

@@ -27,7 +27,6 @@ use json_diff::diagnostic::Problem;
 use json_diff::diff::{DiffSite, HIDDEN, NodePair, PairedElement, PathId, repeated_keys};
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
 use resource_diff::compare::Differences;
-use resource_diff::decide::SiteContext;
 use resource_diff::mismatch::may_hold_mismatch;
 use resource_diff::rules::Term;
 use resource_diff::syntax::cursor::Cursor;
@@ -138,22 +137,11 @@ impl RowBuilder<'_> {
 
         let row = self.row(&shape, site);
         let findings = Vec::from_iter(edit.findings.first().copied());
-        let reason =
-            mask_reason(inner).or_else(|| self.repeats_credential(&context).then_some(MaskReason::Guessed));
+        let reason = mask_reason(inner);
 
         // Drop the evidence: that of a provider fact would say that the whole values are equal,
         // despite the edit.
         Some(masked_for(DiffRow { within: Some(row.path.clone()), findings, evidence: None, ..row }, reason))
-    }
-
-    /// Masking knows only the credentials among the differences, but these values have unchanged members too.
-    fn repeats_credential(&self, context: &SiteContext) -> bool {
-        if self.reviewed.explained.masking.is_revealed(context) {
-            return false;
-        }
-
-        let mut values = context.sides().into_iter().flatten().map(Cursor::location);
-        values.any(|(document, node)| self.reviewed.credentials().are_in(document, node))
     }
 
     /// Whether a rule has opened the value already, so that its difference stands only for the order.

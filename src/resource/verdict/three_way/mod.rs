@@ -99,7 +99,8 @@ impl ThreeWay {
         let drift = (!is_gone && documents.lifecycle().is_none()).then(|| {
             let rules: &Rc<Rules> = local.sites.differences.rules();
             let sides = against_new(&remote, documents);
-            Rc::new(ResourceDecision::new(&sides, Rc::clone(rules), options.clone(), Rc::default()))
+            let plan_metadata = Rc::clone(&local.plan_metadata);
+            Rc::new(ResourceDecision::new(&sides, Rc::clone(rules), options.clone(), plan_metadata))
         });
         let differences = if documents.lifecycle().is_none() {
             join::join(&local.sites.differences, drift.as_ref().map(|drift| &drift.sites.differences))
