@@ -65,7 +65,8 @@ const MASKING: unknown[] = [...TEXTS.plan, ...TEXTS.report, "input", "{"];
 async function takeStep([step, state]: [Step, Step[]]): Promise<string[]> {
   function apply(element: Element, [channel, name, value]: Step): void {
     if (channel === "property") Reflect.set(element, name, value);
-    else if (channel !== "attribute") setChild(element, name, channel === "slot" ? { slot: name } : {}, value);
+    else if (channel !== "attribute")
+      setChild(element, name, channel === "slot" ? { slot: name } : {}, value);
     else if (value === undefined) element.removeAttribute(name);
     else element.setAttribute(name, String(value));
   }

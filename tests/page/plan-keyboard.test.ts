@@ -3,7 +3,7 @@
 
 import { expect, test } from "vitest";
 import { sharedInspector } from "../support/browser/inspector.js";
-import { ROWS, terraformPlan } from "../support/browser/plan.js";
+import { alikePlan, ROWS, terraformPlan } from "../support/browser/plan.js";
 
 const { shown, page, inspector } = await sharedInspector();
 const { keyboard } = page;
@@ -25,6 +25,16 @@ test("Escape leaves the search, also if nothing matches", async () => {
   await expect.poll(inspector.addresses).toEqual([]);
   await keyboard.press("Escape");
   await expect.poll(focused).toBe("list");
+});
+
+test("the next resource after an open member of a folded row is the next member", async () => {
+  await inspector.show(alikePlan(8));
+  const members = page.locator("[data-member]");
+  await members.nth(2).press("Enter");
+  await page.locator(".resource > summary:focus").waitFor();
+
+  await keyboard.press("n");
+  expect(await page.locator("[data-member]:focus").innerText()).toBe(await members.nth(3).innerText());
 });
 
 test("keys lead through resources, differences and regions", async () => {

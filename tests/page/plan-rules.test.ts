@@ -118,7 +118,7 @@ describe("rules", () => {
 test("a plan that comes while the rules have an error is shown without them", async () => {
   await shown.openOptions();
   await shown.fill("rules", '{"store_topic": {"partitions": "intger"}}');
-  await inspector.showRow();
+  await inspector.paste(terraformPlan());
   const warning = page.locator(".staleness[data-rules=none]");
   await warning.waitFor();
   expect(await inspector.totals()).toBe(TOTALS);
