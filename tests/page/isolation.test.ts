@@ -95,7 +95,7 @@ test("a value that a rule marks as secret stays redacted while the rules have an
   await shown.compare('{"pin": "correct horse"}', '{"pin": "battery staple"}', '{"*": {"pin": "secret"}}');
   await shown.openOptions();
   await shown.fill("rules", "{oops");
-  await shown.page.locator(".staleness").waitFor();
+  await shown.page.locator("#rules-problem .problem").waitFor();
   await shown.open("pin");
   expect(await shown.page.locator(".detail").innerHTML()).not.toMatch(/horse|staple/);
 });
