@@ -2,10 +2,9 @@
 
 import { isCleared } from "./labels.js";
 import type { Resource } from "./report.js";
-import { rowsOf } from "./rows.js";
 
 /** Whether a resource changes only because the cloud updates a value that its template reads, such as the latest image. */
 export function onlyFollowsLatest(resource: Resource): boolean {
   if (!resource.followsLatestValue) return false;
-  return rowsOf(resource).every((row) => row.new?.type === "unknown" || row.computed || isCleared(row));
+  return resource.rows.every((row) => row.new?.type === "unknown" || row.computed || isCleared(row));
 }

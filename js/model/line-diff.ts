@@ -5,7 +5,6 @@ import { groupBy } from "../text/collections.js";
 import { firstSegments, segmentsOf } from "../text/path-syntax.js";
 import { conclusionOf, hasReason } from "./conclusion.js";
 import type { ComparedObject, PlainComparison, PlainReport } from "./report.js";
-import { rowsOf } from "./rows.js";
 
 /** The detail of a reason that concerns the whole object. */
 export const detailOf = ({ reasons }: Conclusion, wanted: KeyReasonKind): string | undefined =>
@@ -58,9 +57,9 @@ export function wholeObjectRows(whole: PlainComparison): (object: ComparedObject
 
   return ({ name, report }) => {
     if (report.plain.action !== "create" && report.plain.action !== "delete") return [];
-    if (isStreamObject(conclusionOf(report))) return rowsOf(report);
+    if (isStreamObject(conclusionOf(report))) return report.rows;
 
-    byObject ??= groupBy(rowsOf(whole), ({ path }) => firstSegments(path, 1));
+    byObject ??= groupBy(whole.rows, ({ path }) => firstSegments(path, 1));
     const rows = byObject.get(pathInDiff(name, "")) ?? [];
     return rows.map((row) => ({ ...row, label: pathInObject(row.label) }));
   };

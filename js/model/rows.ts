@@ -6,19 +6,17 @@ import type { Difference } from "./differences.js";
 import { lacksValues } from "./labels.js";
 import type { Resource } from "./report.js";
 
-export const rowsOf = ({ rows }: Pick<Resource, "rows">): DiffRow[] => rows;
-
 /** Whether a resource is read with other inputs than last time, as when a stack reference names another stack. */
 export function isEditedRead(resource: Resource): boolean {
   const hasOldInputs = happensTo(resource).action === "read" && resource.values.length === 0;
-  return hasOldInputs && rowsOf(resource).some((row) => row.kind === "update" && row.class === "real");
+  return hasOldInputs && resource.rows.some((row) => row.kind === "update" && row.class === "real");
 }
 
 /** Whether a replacement names its changed keys, but shows none of their values. */
 export function isValuelessReplacement(resource: Resource): boolean {
   if (happensTo(resource).action !== "replace") return false;
 
-  const rows = rowsOf(resource);
+  const { rows } = resource;
   return rows.length > 0 && rows.every(lacksValues);
 }
 

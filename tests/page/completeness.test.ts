@@ -9,7 +9,6 @@ import { facts } from "whyreplace/provider-facts";
 import { compareDiff, comparePasted } from "#package/api/pasted.js";
 import { unchangedValuesOf } from "#package/bridge/source.js";
 import { happensTo, hasAction } from "#package/model/actions.js";
-import { rowsOf } from "#package/model/rows.js";
 import { withWildcards } from "#package/text/path-syntax.js";
 import { isListed } from "#package/view/plan/outline/outline.js";
 import { planSummary } from "#package/view/plan/summary/summary.js";
@@ -56,10 +55,10 @@ async function allPaths(): Promise<string[]> {
 
 /** A resource is shown as reported. Its forcing attributes are those without rules. */
 async function expectShown(resource: Pick<Resource, "findings" | "groups" | "rows">, planned = resource) {
-  const paths = rowsOf(resource).map(({ path }) => path);
+  const paths = resource.rows.map(({ path }) => path);
   expect((await allPaths()).sort()).toEqual(paths.sort());
 
-  const causes = rowsOf(planned).filter(({ forcesReplace }) => forcesReplace);
+  const causes = planned.rows.filter(({ forcesReplace }) => forcesReplace);
   const forcing = paths.filter((path) => causes.some((cause) => cause.path === path));
   expect((await shown.attributes("tbody.forces", "data-path")).sort()).toEqual(forcing);
 }
@@ -137,9 +136,7 @@ describe("a pair", () => {
       .evaluateAll((rows) =>
         rows.map((row) => `${row.getAttribute("data-path")} ${row.getAttribute("data-class")}`),
       );
-    expect(classes).toEqual(
-      expect.arrayContaining(rowsOf(report).map((each) => `${each.path} ${each.class}`)),
-    );
+    expect(classes).toEqual(expect.arrayContaining(report.rows.map((each) => `${each.path} ${each.class}`)));
     expect(await shown.page.locator("tbody.spelling").count()).toBe(report.counts.spelling);
     await expectOtherKeysShown(report);
     report.dispose();

@@ -2,7 +2,7 @@
 
 import { isTypeMismatch } from "../../model/labels.js";
 import type { Resource } from "../../model/report.js";
-import { covers, rowsOf } from "../../model/rows.js";
+import { covers } from "../../model/rows.js";
 import { headingOf } from "../captions.js";
 import { causingPaths, spuriousLabel } from "../plan/change/because.js";
 import { rich } from "../rich-text.js";
@@ -23,7 +23,7 @@ export function spuriousTitle(roots: readonly [Resource, ...Resource[]], view: C
 
 function differsOnlyInType(resource: Resource): boolean {
   const paths = resource.because.flatMap(({ path }) => path ?? []);
-  const rows = rowsOf(resource).filter((row) =>
+  const rows = resource.rows.filter((row) =>
     paths.some((path) => covers(path, row.path) || covers(row.path, path)),
   );
   return rows.length > 0 && rows.every(isTypeMismatch);

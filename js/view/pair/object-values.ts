@@ -11,7 +11,6 @@ import type { DiffRow } from "../../generated/types.js";
 import { conclusionOf } from "../../model/conclusion.js";
 import { isDefinition, kindOf, objectsOf, wholeObjectRows } from "../../model/line-diff.js";
 import type { ComparedObject, PlainComparison } from "../../model/report.js";
-import { rowsOf } from "../../model/rows.js";
 import { groupBy, sumBy } from "../../text/collections.js";
 import { parseJson } from "../values/json-format.js";
 
@@ -62,7 +61,7 @@ function bulkOf(added: readonly ComparedObject[]): ComparedObject[] {
 
 /** A secret is null, and a value that cannot be read is undefined. */
 const addedValues = ({ report }: ComparedObject): unknown[] =>
-  rowsOf(report).map((row) => parseJson(row.new?.text ?? row.new?.redactedText ?? "null"));
+  report.rows.map((row) => parseJson(row.new?.text ?? row.new?.redactedText ?? "null"));
 
 function mayGrantAccess(object: ComparedObject, values: readonly unknown[]): boolean {
   // A CustomResourceDefinition grants nothing, even if its schema describes fields that control access.
@@ -97,9 +96,9 @@ function regeneratedRows(objects: readonly ComparedObject[]): Map<ComparedObject
 }
 
 function withOldData(added: ComparedObject, removed: ComparedObject): DiffRow[] {
-  const old = rowsOf(removed.report).find(({ path }) => path === "data")?.old;
+  const old = removed.report.rows.find(({ path }) => path === "data")?.old;
 
-  return rowsOf(added.report).map((row) => {
+  return added.report.rows.map((row) => {
     // Show `data` as a change from the removed object only if both values are visible. A diff would present
     // redacted values as equal.
     if (row.path !== "data" || !old?.text || !row.new?.text) return row;

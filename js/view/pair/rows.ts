@@ -9,7 +9,7 @@ import { conclusionOf, isKnownChange } from "../../model/conclusion.js";
 import { type Difference, differencesOf } from "../../model/differences.js";
 import { openPatterns } from "../../model/open-keys.js";
 import type { ComparedResource } from "../../model/report.js";
-import { rowsByDifference, rowsOf } from "../../model/rows.js";
+import { rowsByDifference } from "../../model/rows.js";
 import { groupBy, type NonEmpty } from "../../text/collections.js";
 import { withWildcards } from "../../text/path-syntax.js";
 
@@ -40,7 +40,7 @@ export function pairDiff(resource: ComparedResource): PairDiff {
 function buildDiff(resource: ComparedResource): PairDiff {
   const conclusion = conclusionOf(resource);
   const differences = causesFirst(differencesOf(resource), conclusion);
-  const assigned = [...rowsByDifference(rowsOf(resource), differences)];
+  const assigned = [...rowsByDifference(resource.rows, differences)];
   const all = assigned.flatMap(([source, rows]) => rows.map((row) => ({ row, source })));
 
   const byPattern = groupByOpenKey(all, conclusion);

@@ -10,7 +10,7 @@ import type {
 import { hasAction, isInTemplate } from "../../model/actions.js";
 import { isCleared } from "../../model/labels.js";
 import type { Resource } from "../../model/report.js";
-import { covers, rowsOf } from "../../model/rows.js";
+import { covers } from "../../model/rows.js";
 import { groupBy } from "../../text/collections.js";
 import { type JsonTree, jsonTree } from "../../text/json-tree.js";
 import type { AttributeView, ViewOptions } from "../types.js";
@@ -40,9 +40,7 @@ export function changesAccess(resource: Resource): boolean {
 
   const regrouped = resource.statementChanges.filter(({ isRegrouped }) => isRegrouped);
   const isRegrouped = ({ path }: DiffRow) => regrouped.some(({ policy }) => isInDocument(policy, path));
-  return rowsOf(resource).some(
-    (row) => isAccess(row) && !isCleared(row) && !row.computed && !isRegrouped(row),
-  );
+  return resource.rows.some((row) => isAccess(row) && !isCleared(row) && !row.computed && !isRegrouped(row));
 }
 
 /** Whether a path is in the policy that has these statements. */

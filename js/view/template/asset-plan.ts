@@ -5,7 +5,6 @@ import { listedDeclarations } from "../../model/declarations.js";
 import { onlyFollowsLatest } from "../../model/latest-values.js";
 import { lookupIn } from "../../model/lookup.js";
 import type { PlainPlan, Resource } from "../../model/report.js";
-import { rowsOf } from "../../model/rows.js";
 import { pluralize } from "../../text/strings.js";
 import { dependentReader, hasOwnEdits, revisedIds } from "../plan/change/dependents.js";
 import { counterpartDiff } from "../plan/change/successors.js";
@@ -39,7 +38,7 @@ function changesStackItself({ diagnostics, stacks }: PlainPlan): boolean {
 function countNewAssets({ resources, outputs, outline }: OutlinedStack): number | null {
   const changes = resources.filter((each) => hasAction(each) && !onlyFollowsLatest(each));
   if (!changes.every(isInPlace) || outline.others.length > 0) return null;
-  if (!outputs.filter(hasAction).every((output) => rowsOf(output).every(isUnknown))) return null;
+  if (!outputs.filter(hasAction).every((output) => output.rows.every(isUnknown))) return null;
 
   const diffOf = dependentReader(undefined, lookupIn(resources), {}, revisedIds(changes));
   const withAssets: Resource[] = [];

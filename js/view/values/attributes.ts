@@ -6,7 +6,7 @@ import { happensTo, isInTemplate } from "../../model/actions.js";
 import { type Difference, differencesOf, displayRank } from "../../model/differences.js";
 import { lacksValues } from "../../model/labels.js";
 import type { Resource } from "../../model/report.js";
-import { isEditedRead, rowsByDifference, rowsOf } from "../../model/rows.js";
+import { isEditedRead, rowsByDifference } from "../../model/rows.js";
 import { groupBy } from "../../text/collections.js";
 import { segmentsOf } from "../../text/path-syntax.js";
 import { limitOf } from "../limits.js";
@@ -35,7 +35,7 @@ export function foldedRows(
   options: ViewOptions,
   folding: Partial<Folding> = {},
 ): FoldedRows {
-  const rows = [...rowsOf(resource)].sort((a, b) => displayRank(a) - displayRank(b));
+  const rows = [...resource.rows].sort((a, b) => displayRank(a) - displayRank(b));
   const isReplaced = happensTo(resource).action === "replace";
   return foldRows(rows, resource, {
     limit: limitOf("attributes", options),

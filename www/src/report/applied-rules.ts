@@ -14,7 +14,6 @@ import { changesNothing, isMarked } from "#package/model/effects.js";
 import { isOfObject, isStream } from "#package/model/line-diff.js";
 import type { PlainReport, Resource } from "#package/model/report.js";
 import { isPlan, isUnwrapped } from "#package/model/resources.js";
-import { rowsOf } from "#package/model/rows.js";
 import { type PairRow, pairDiff } from "#package/view/pair/rows.js";
 import type { PairResult } from "./types.js";
 
@@ -33,7 +32,7 @@ const NO_CHANGE: RowEffect = { verdict: "no-change", certainty: "definite" };
 export function withAppliedRules(written: Resource, report: PlainReport): AppliedPair | undefined {
   if (isPlan(report) || !isDecidedByRules(written, report)) return undefined;
 
-  const rows = rowsOf(written).map(withAppliedEffect);
+  const rows = written.rows.map(withAppliedEffect);
   const changing = pairDiff(withFields(written, { rows })).rows.filter(isChanging);
   const conclusion = conclusionFrom(changing, written);
 

@@ -8,7 +8,7 @@ import type { Finding, Group } from "#package/generated/types.js";
 import { conclusionOf, engineKeys } from "#package/model/conclusion.js";
 import { differencesOf, displayRank } from "#package/model/differences.js";
 import type { Resource } from "#package/model/report.js";
-import { rowsByDifference, rowsOf } from "#package/model/rows.js";
+import { rowsByDifference } from "#package/model/rows.js";
 import { rowEffects } from "#package/view/pair/row-effects.js";
 import { type PairRow, pairDiff } from "#package/view/pair/rows.js";
 import type { ObjectLayout } from "#package/view/pair/stream.js";
@@ -25,7 +25,7 @@ export interface ListedRow extends Omit<PairRow, "open"> {
 }
 
 export function planLines(resource: Resource): ListedRow[] {
-  const assigned = [...rowsByDifference(rowsOf(resource), differencesOf(resource))];
+  const assigned = [...rowsByDifference(resource.rows, differencesOf(resource))];
   const rows = assigned.flatMap(([source, own]) => own.map((row) => ({ row, source })));
   return withKeys(rows).sort(
     (a, b) => displayRank(a.row) - displayRank(b.row) || diagnosisRank(a.row) - diagnosisRank(b.row),

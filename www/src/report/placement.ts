@@ -11,7 +11,6 @@ import { isServerSet } from "#package/model/differences.js";
 import { isSettledByTrial } from "#package/model/effects.js";
 import { isOmitted } from "#package/model/labels.js";
 import type { Resource } from "#package/model/report.js";
-import { rowsOf } from "#package/model/rows.js";
 import { isNamedByFix } from "#package/view/values/advised-rows.js";
 import { hasDiagnosis } from "#package/view/values/attribute.js";
 import { foldedRows } from "#package/view/values/attributes.js";
@@ -24,7 +23,7 @@ type RowPlacer = (line: ListedRow) => Partial<Row>;
 
 /** A row forces replacement as `planned`, whatever the rules say. It is collapsed if the closed row hides it. */
 export function placeInPlan(resource: Resource, planned: Resource): RowPlacer {
-  const withoutRules = planned === resource ? [] : rowsOf(planned);
+  const withoutRules = planned === resource ? [] : planned.rows;
   const causes = withoutRules.filter(({ forcesReplace }) => forcesReplace);
   const labels = new Set(withoutRules.map(({ label }) => label));
   const forcing = new Set(causes.map(({ label }) => label));

@@ -3,7 +3,6 @@
 import { liveSource, unchangedValuesOf } from "#package/bridge/source.js";
 import { hasAction } from "#package/model/actions.js";
 import type { PlainPlan, Resource } from "#package/model/report.js";
-import { rowsOf } from "#package/model/rows.js";
 import { qualifiedName } from "#package/model/stacks.js";
 import { textOrEmpty } from "#package/view/values/display.js";
 import { displayPath } from "#package/view/values/json-format.js";
@@ -69,7 +68,7 @@ export class PlanSearch {
 }
 
 function fieldsOf(resource: Resource, plan: PlainPlan): SearchedField[] {
-  const changed = rowsOf(resource).map((row) => {
+  const changed = resource.rows.map((row) => {
     const context = row.context?.flatMap(({ values }) => values.map(({ text }) => text)) ?? [];
     return field(row.label, [textOrEmpty(row.old), textOrEmpty(row.new), ...context]);
   });

@@ -6,7 +6,7 @@ import { happensTo } from "../../../model/actions.js";
 import type { Fix } from "../../../model/fix.js";
 import { isAssumedLoss, isLost } from "../../../model/impact.js";
 import type { Resource } from "../../../model/report.js";
-import { isValuelessReplacement, rowsOf } from "../../../model/rows.js";
+import { isValuelessReplacement } from "../../../model/rows.js";
 import type { ViewOptions } from "../../types.js";
 import type { ChangeGroup } from "../outline/outline.js";
 import { dataRisk } from "../resource/impact.js";
@@ -68,7 +68,7 @@ function isVerboseOnly(
   if (kind === "inspect") return hasFormatNote && isValuelessReplacement(root);
 
   const isGuess = kind === "review" && reviewText === "";
-  return isGuess && rowsOf(root).some((row) => row.forcesReplace && removesSecret(row));
+  return isGuess && root.rows.some((row) => row.forcesReplace && removesSecret(row));
 }
 
 /** That is usually an edit, such as a move to a write-only argument. */

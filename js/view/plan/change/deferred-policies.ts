@@ -3,7 +3,6 @@
 import type { AttributeValue } from "../../../generated/types.js";
 import { happensTo, modifiesObject } from "../../../model/actions.js";
 import type { Resource } from "../../../model/report.js";
-import { rowsOf } from "../../../model/rows.js";
 import { groupBy } from "../../../text/collections.js";
 import { modulesOf } from "../../../text/names.js";
 import { isUnknown } from "../../values/fold.js";
@@ -126,7 +125,7 @@ function matches(now: Statement, old: Statement): boolean {
 
 /** The statements of the policies that become unknown. */
 const oldStatements = (resource: Resource): Statement[] =>
-  rowsOf(resource)
+  resource.rows
     .filter((row) => isUnknown(row) && row.old?.text?.includes("Statement"))
     .flatMap((row) => statementsIn(parseJson(row.old?.text ?? "")));
 

@@ -5,7 +5,7 @@ import type { DiffRow } from "../../../generated/types.js";
 import { isRevision } from "../../../model/actions.js";
 import type { Lookup } from "../../../model/lookup.js";
 import type { PlanCause, Resource } from "../../../model/report.js";
-import { covers, rowsOf } from "../../../model/rows.js";
+import { covers } from "../../../model/rows.js";
 import { type JsonTree, jsonTree } from "../../../text/json-tree.js";
 import { hasOwnSentences } from "../../template/access.js";
 import type { ViewOptions } from "../../types.js";
@@ -60,7 +60,7 @@ function scalarsIn(json: string): string[] {
 function oldStringsOf(parent: Resource | undefined): string[] {
   if (parent === undefined) return [];
 
-  const values = [...rowsOf(parent).map(({ old }) => old), ...parent.values.map(({ value }) => value)];
+  const values = [...parent.rows.map(({ old }) => old), ...parent.values.map(({ value }) => value)];
   return values.flatMap((value) => (value?.type === "string" && value.text ? value.text.slice(1, -1) : []));
 }
 

@@ -4,7 +4,6 @@ import type { DiffRow } from "../../../generated/types.js";
 import { happensTo } from "../../../model/actions.js";
 import { lacksValues } from "../../../model/labels.js";
 import type { Resource } from "../../../model/report.js";
-import { rowsOf } from "../../../model/rows.js";
 import { hasKeyTable } from "../../../tools/index.js";
 import type { ChangeView } from "../../types.js";
 import { symbolOf } from "../../values/attribute.js";
@@ -20,7 +19,7 @@ export function hasOnlyKeys(resource: Resource): boolean {
   if (action !== "update" || certainty === "possible" || previousAddress !== null) return false;
   if (impact.dataLoss !== "no" || securityChanges.length > 0) return false;
 
-  const rows = rowsOf(resource);
+  const { rows } = resource;
   return rows.length > 0 && rows.every(lacksValues) && because.every(({ event }) => event === "value-hidden");
 }
 
@@ -33,7 +32,7 @@ export function withKeyLines(view: ChangeView, group: ChangeGroup, options: Chan
 
   const keyLines = group.roots.map((resource) => ({
     name: displayName(resource, options.qualified ?? false),
-    keys: rowsOf(resource).map(signedKey),
+    keys: resource.rows.map(signedKey),
   }));
   return { ...view, cause: [], advice: [], keyLines };
 }

@@ -2,7 +2,6 @@
 
 import { isDestroyed } from "../../../model/impact.js";
 import type { PlanCause, Resource } from "../../../model/report.js";
-import { rowsOf } from "../../../model/rows.js";
 import { countBy, emptyList, groupBy, type NonEmpty, sumBy } from "../../../text/collections.js";
 import { shortAddress } from "../../../text/names.js";
 import { limitOf } from "../../limits.js";
@@ -37,9 +36,7 @@ export const moveNote = ({ previousAddress }: Resource): RichText =>
 
 /** The substitutions in a cause and the forcing rows. A `Name` tag often repeats them. */
 function substitutionsOf(resource: Resource, cause: PlanCause): Substitution[] {
-  const forcing = rowsOf(resource)
-    .filter(({ forcesReplace }) => forcesReplace)
-    .slice(0, limitOf("related", {}));
+  const forcing = resource.rows.filter(({ forcesReplace }) => forcesReplace).slice(0, limitOf("related", {}));
   if (forcing.length === 0) return [];
   return [
     ...substitutionOf(cause.old, cause.new),

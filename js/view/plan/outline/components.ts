@@ -2,7 +2,6 @@
 
 import { happensTo, hasNoCloudObject, isPast } from "../../../model/actions.js";
 import type { Resource } from "../../../model/report.js";
-import { rowsOf } from "../../../model/rows.js";
 import { groupBy } from "../../../text/collections.js";
 import { addressParts } from "../../../text/names.js";
 import { pluralize } from "../../../text/strings.js";
@@ -18,7 +17,7 @@ export function isOnlyNamed(resource: Resource): boolean {
 
   const hasNewInputs =
     resource.isComponent && happensTo(resource).action === "create" && resource.values.length > 0;
-  return !hasNewInputs && rowsOf(resource).length === 0;
+  return !hasNewInputs && resource.rows.length === 0;
 }
 
 function nounOf({ isComponent, type }: Resource): string {

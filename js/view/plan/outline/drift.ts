@@ -4,7 +4,7 @@
 import type { Finding, Tool } from "../../../generated/types.js";
 import { hasAction, isPast, modifiesObject } from "../../../model/actions.js";
 import type { PlainPlan, Resource } from "../../../model/report.js";
-import { covers, rowsOf } from "../../../model/rows.js";
+import { covers } from "../../../model/rows.js";
 import { addressKey } from "../../../model/stacks.js";
 import { truncate } from "../../../text/collections.js";
 import { limitOf } from "../../limits.js";
@@ -67,7 +67,7 @@ function isOverwritten(drift: Resource, change: Resource | undefined): boolean {
   if (change === undefined || !modifiesObject(change)) return false;
 
   const pathsOf = (resource: Resource) =>
-    rowsOf(resource).flatMap((row) => (row.computed || isEmptyValue(row) ? [] : (row.within ?? row.path)));
+    resource.rows.flatMap((row) => (row.computed || isEmptyValue(row) ? [] : (row.within ?? row.path)));
   const planned = pathsOf(change);
   return pathsOf(drift).some((path) => planned.some((other) => covers(path, other) || covers(other, path)));
 }

@@ -3,7 +3,7 @@
 import type { DiffRow, SecurityChange } from "../../../generated/types.js";
 import { happensTo } from "../../../model/actions.js";
 import type { Resource } from "../../../model/report.js";
-import { covers, rowsOf } from "../../../model/rows.js";
+import { covers } from "../../../model/rows.js";
 import { qualifiedName } from "../../../model/stacks.js";
 import { groupBy, type NonEmpty } from "../../../text/collections.js";
 import { firstSegments } from "../../../text/path-syntax.js";
@@ -74,7 +74,7 @@ function settingFacts(label: string, resources: readonly Resource[]): RiskStatem
 function hasOnlyUnknownSettings(resource: Resource): boolean {
   const isSetting = (row: DiffRow) =>
     resource.securityChanges.some(({ path }) => covers(path, row.path) || covers(row.path, path));
-  const rows = rowsOf(resource).filter(isSetting);
+  const rows = resource.rows.filter(isSetting);
   return rows.length > 0 && rows.every(isUnknown);
 }
 

@@ -11,7 +11,6 @@ import {
 import type { DiffRow } from "../../../generated/types.js";
 import { happensTo } from "../../../model/actions.js";
 import type { Resource } from "../../../model/report.js";
-import { rowsOf } from "../../../model/rows.js";
 import { addressKey } from "../../../model/stacks.js";
 import { groupBy } from "../../../text/collections.js";
 import { enumerate, rich } from "../../rich-text.js";
@@ -51,7 +50,7 @@ const isCreateFirstAttachment = (resource: Resource): boolean =>
   ATTACHMENT_TYPES.includes(resource.type) && happensTo(resource).order === "create-first";
 
 const identityRows = (attachment: Resource): DiffRow[] =>
-  rowsOf(attachment).filter(({ path }) => ATTACHMENT_IDENTITY.includes(path));
+  attachment.rows.filter(({ path }) => ATTACHMENT_IDENTITY.includes(path));
 
 /** Whether the policy or the principal differs, or comes from one that is replaced. */
 function hasNewIdentity(attachment: Resource, replacedTargets: ReadonlySet<string>): boolean {
@@ -67,12 +66,12 @@ const showsBothValues = (row: DiffRow): boolean =>
 /** An input without values, or one that is cut off before the cause, may omit a new policy. */
 function showsSameIdentity(attachment: Resource): boolean {
   const showsCause = attachment.because.some(({ probable }) => !probable);
-  return showsCause && rowsOf(attachment).length > 0 && identityRows(attachment).length === 0;
+  return showsCause && attachment.rows.length > 0 && identityRows(attachment).length === 0;
 }
 
 /** `aws_iam_policy_attachment` lists its principals. Only those in both attachments lose the policy. */
 function keepsPrincipal(attachment: Resource): boolean | undefined {
-  if (!rowsOf(attachment).some(mayRemovePrincipal)) return true;
+  if (!attachment.rows.some(mayRemovePrincipal)) return true;
   return keepsElement(attachment, ATTACHMENT_PRINCIPALS);
 }
 

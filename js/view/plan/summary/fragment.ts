@@ -4,7 +4,7 @@ import type { Diagnostic } from "../../../generated/types.js";
 import { happensTo, hasAction, isPast, isRoutine } from "../../../model/actions.js";
 import { lacksValues } from "../../../model/labels.js";
 import type { PlainPlan, Resource } from "../../../model/report.js";
-import { isValuelessReplacement, rowsOf } from "../../../model/rows.js";
+import { isValuelessReplacement } from "../../../model/rows.js";
 import { capitalize } from "../../../text/strings.js";
 import { WITH_KEY_LISTS, WITHOUT_VALUES } from "../../../tools/index.js";
 import { isPredicted } from "../../../tools/predictions.js";
@@ -131,4 +131,4 @@ function isWithoutValues({ format, resources }: PlainPlan): boolean {
 }
 
 const showsValues = (resource: Resource): boolean =>
-  resource.values.length > 0 || !rowsOf(resource).every(lacksValues);
+  resource.values.length > 0 || !resource.rows.every(lacksValues);
