@@ -26,6 +26,12 @@ const EXCEPTIONS = ["__provider", "__defaults", "__internal", "apiVersion"];
 function agreedAction(old: object, now: object, options: DiffOptions): string {
   const label = JSON.stringify([old, now, options]);
   const report = compare(old, now, options);
+  if (report.format === "refused") {
+    report.dispose();
+    expect(() => diff(old, now, options), label).toThrow(TypeError);
+    return "refused";
+  }
+
   const { action, atLeast, changes, replaces, deleteBeforeReplace, stables } = report.verdict;
   const changedKeys = report.changedProperties.map(({ property }) => property).sort();
   const isInvalid = checkRules(options.rules).some(

@@ -21,7 +21,7 @@ function expectDocumented(page: string, names: string[]): void {
 /** Lists the members of a published interface, except deprecated ones. */
 function membersOf(name: string, file: string): string[] {
   const source = readFileSync(join(directory, "types", file), "utf8");
-  const body = new RegExp(`^export interface ${name}[ <].*?^}`, "ms").exec(source)?.[0] ?? "";
+  const body = new RegExp(`^(?:export )?interface ${name}[ <].*?^}`, "ms").exec(source)?.[0] ?? "";
   const current = body.replace(/@deprecated.*?\*\/\s+\w+/gs, "");
   return current.match(/(?<=^ {4}(?:readonly )?)\w+(?=\??:)/gm) ?? [];
 }
@@ -41,7 +41,8 @@ test.each([
 });
 
 test.each([
-  ["DiffOptions", "javascript.md"],
+  ["CommonOptions", "javascript.md"],
+  ["WithLive", "javascript.md"],
   ["Diff", "javascript.md"],
   ["TypeMismatch", "api.md"],
 ])("every member of %s is documented in %s", (name, page) => {

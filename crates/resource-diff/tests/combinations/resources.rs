@@ -71,7 +71,8 @@ proptest! {
         old_is in select(&[OldIs::Inputs, OldIs::State][..]),
     ) {
         let mut rules = pair.rule_members();
-        if has_wildcards {
+        // The unequal example of `yaml` differs only in a type, which `string` would hide.
+        if has_wildcards && !pair.uses(&["yaml"]) {
             rules.extend(WILDCARDS.map(str::to_owned));
         }
         let decided = decide(&rules, pair.documents(), old_is);
