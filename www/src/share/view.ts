@@ -1,4 +1,5 @@
 import { html } from "lit";
+import { loadReport } from "#package/saved/index.js";
 import { EXPORTS } from "../export/controller.js";
 import { exportedMarkdown } from "../report/assumption.js";
 import { prettyJson, textBlob } from "../report/export.js";
@@ -58,7 +59,7 @@ function linkView(share: ShareController, { link, report }: Draft): View {
     return html`<p class="note"><progress aria-label="Progress"></progress> Creating the link…</p>`;
   const alternatives = report
     ? html`<div class="bar link-line">
-        <button @click=${() => share.copy(exportedMarkdown(report), "Markdown")}>Copy as Markdown</button>
+        <button @click=${() => share.copy(exportedMarkdown(loadReport(report)), "Markdown")}>Copy as Markdown</button>
         <button @click=${() => download(textBlob(prettyJson(report)), EXPORTS.report.file)}>Download report</button>
       </div>`
     : html`<p>Use the Export menu instead.</p>`;
