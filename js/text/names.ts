@@ -60,3 +60,7 @@ export const configuredPath = (path: string | null) => path?.replace(/^tags_?all
 
 /** The address of a resource whose heading was cut off. */
 export const UNKNOWN_ADDRESS = "(unknown resource)";
+
+/** Pulumi's text can omit URNs, and name a resource `package:module:Type::name`. */
+export const isPulumiResource = ({ address, type }: { address: string; type: string }): boolean =>
+  isUrn(address) || (type.includes(":") && !type.includes("::") && address.startsWith(type));

@@ -11,10 +11,10 @@
 //! The last case is that of a variable: a plan has only its new value.
 
 use super::credentials::{decoded, is_base64};
-use super::guesses::scalar_text;
 use super::names::NameKind;
 use super::texts::SecretTexts;
 use json_diff::json::NodeKind;
+use json_diff::kinds::ValueType;
 use json_diff::pulumi_value;
 use json_diff::sort::Gather;
 use resource_diff::normalize::{document_in, is_any_hash_of};
@@ -33,10 +33,10 @@ const HASH_LENGTHS: [usize; 4] = [27, 40, 43, 64];
 
 /// The scalars that replace each other. They are kept until all secrets are known.
 #[derive(Debug, Default)]
-pub struct EditedValues(Vec<EditedValue>);
+pub struct EditedValues(Vec<EditedScalar>);
 
 #[derive(Debug)]
-struct EditedValue {
+struct EditedScalar {
     old: String,
     new: String,
     is_moved: bool,
@@ -83,7 +83,7 @@ impl EditedValues {
             _ => {
                 self.visit_embedded(old, new, inside, secrets);
                 if let (Some(old), Some(new)) = (scalar_text(old), scalar_text(new)) {
-                    self.add_scalars(EditedValue { old, new, is_moved: place.is_moved }, secrets);
+                    self.add_scalars(EditedScalar { old, new, is_moved: place.is_moved }, secrets);
                 }
             }
         }
@@ -102,7 +102,7 @@ impl EditedValues {
         }
     }
 
-    fn add_scalars(&mut self, edit: EditedValue, secrets: &mut SecretTexts) {
+    fn add_scalars(&mut self, edit: EditedScalar, secrets: &mut SecretTexts) {
         if is_any_hash_of(&edit.old, &edit.new) || is_any_hash_of(&edit.new, &edit.old) {
             secrets.add_guess(&edit.old, NameKind::Credential);
             secrets.add_guess(&edit.new, NameKind::Credential);
@@ -118,7 +118,7 @@ impl EditedValues {
         }
 
         let mut found = SecretTexts::default();
-        for EditedValue { old, new, is_moved } in &self.0 {
+        for EditedScalar { old, new, is_moved } in &self.0 {
             for (value, other) in [(old, new), (new, old)] {
                 if secrets.has(value) {
                     add_counterpart(other, *is_moved && secrets.has_declared(value), &mut found);
@@ -228,4 +228,11 @@ fn paired_elements<'d>(old: Cursor<'d>, new: Cursor<'d>) -> Vec<[Indexed<'d>; 2]
 fn only_in<'d>(list: &[Cursor<'d>], other: &[Cursor]) -> Vec<Indexed<'d>> {
     let shared: BTreeSet<&str> = other.iter().map(|element| element.json()).gather();
     list.iter().copied().enumerate().filter(|(_, element)| !shared.contains(element.json())).collect()
+}
+
+/// A string's content, or a number as it is written. `None` for the strings that stand for an unknown or masked value.
+pub(super) fn scalar_text(value: Cursor) -> Option<String> {
+    let (document, node) = value.location();
+    let is_plain = matches!(pulumi_value::type_of(document, node), ValueType::String | ValueType::Number);
+    if is_plain { value.written() } else { None }
 }

@@ -158,9 +158,9 @@ proptest! {
         let mut by_position = pair.clone();
         by_position.options.excluded_from_update.push("nothing".to_owned());
         let [found, expected] = [&pair, &by_position].map(|pair| {
-            let comparison = pair.compare(&rules);
+            let comparison = pair.compare_valid(&rules)?;
             let resource = comparison.report().resources[0].clone();
-            (resource.verdict, resource.plain, resource.update_body, comparison.detailed_diff(0))
+            Some((resource.verdict, resource.plain, resource.update_body, comparison.detailed_diff(0)))
         });
         prop_assert_eq!(found, expected);
         pair.suggestions_keep_their_promise(&rules);
@@ -174,10 +174,10 @@ proptest! {
     }
 
     #[test]
-    fn a_misspelled_keyword_assumes_the_worst_case(
-        old in resource(), new in resource(), costs in rules(COSTS), more in rules(ALL_WORDS), options in options()
+    fn a_misspelled_keyword_gives_no_verdict(
+        old in resource(), new in resource(), more in rules(ALL_WORDS), options in options()
     ) {
-        Pair { old, new, options }.a_misspelt_word_allows_the_right_one(&costs, &more);
+        Pair { old, new, options }.a_misspelled_keyword_is_refused(&more);
     }
 
     #[test]

@@ -46,7 +46,7 @@ use secrets::{
 };
 use std::rc::Rc;
 use tool_equalities::displaced_equalities;
-use unused_rules::{rules_only_in_strings, unused_notes};
+use unused_rules::unused_notes;
 use update_body::{UpdateMask, update_body};
 
 /// Optional inputs of a comparison, as JSON.
@@ -224,7 +224,7 @@ impl ReviewedPair {
     }
 
     /// Whether the user's rules or options give a key at least this cost. If no type is stated, at least one
-    /// such rule must match a key, if only inside a string, because the rules may have been written for another resource.
+    /// such rule must match a key, because the rules may have been written for another resource.
     pub fn has_rules_from(&self, lowest: Cost) -> bool {
         let decision = self.resource.decision();
         if !decision.has_rules_from(lowest) {
@@ -238,11 +238,9 @@ impl ReviewedPair {
         }
 
         let is_cost = |rule: &&Rc<Rule>| rule.is_users_cost_from(lowest);
-        let (rules, Documents { old, new, .. }) =
-            (decision.sites.differences.rules(), &self.resource.documents);
-        let unused = RuleUsage::new(&decision.sites.differences, new).unused;
-        rules.rules().iter().filter(is_cost).count() > unused.iter().filter(is_cost).count()
-            || rules_only_in_strings(rules, [old, new]).iter().any(|rule| is_cost(&rule))
+        let unused = RuleUsage::new(&decision.sites.differences, &self.resource.documents.new).unused;
+        decision.sites.differences.rules().rules().iter().filter(is_cost).count()
+            > unused.iter().filter(is_cost).count()
     }
 
     /// Whether no type is given, and neither a `Diff` response nor a remote state determines the action.

@@ -25,7 +25,7 @@ pub fn unused_notes(unused: &[Rc<Rule>], rules: &Rules, documents: [&Rc<Document
 }
 
 /// The rules that match only inside a string that no rule opens.
-pub fn rules_only_in_strings(rules: &Rules, documents: [&Rc<Document>; 2]) -> Vec<Rc<Rule>> {
+fn rules_only_in_strings(rules: &Rules, documents: [&Rc<Document>; 2]) -> Vec<Rc<Rule>> {
     let patterns = rules.patterns();
     let mut is_inside = vec![false; rules.rules().len()];
     let mut mark = |level: &[u32], value| rules.used_at(level).for_each(|index| is_inside[index] = value);

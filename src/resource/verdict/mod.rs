@@ -3,9 +3,11 @@
 //!
 //! - `resource` compares old and new, and `three_way` adds the remote state.
 //! - `plan_metadata` has the plan's metadata, and `plan_mismatch` finds where it contradicts the values.
+//! - `entries` has what is particular to an entry of a tool's own list.
 //! - `rule_selection` selects the rules for a resource.
 
 mod documents;
+mod entries;
 mod option_path;
 mod plan_metadata;
 mod plan_mismatch;

@@ -2,9 +2,8 @@
 //!
 //! The result is immutable data, from which findings, suggestions and diagnostics are computed on demand.
 
-mod entries;
-
 use super::documents::Documents;
+use super::entries;
 use super::option_path::option_path;
 use super::plan_metadata::{MinimumAction, PlanMetadata, PlanMismatch};
 use super::plan_mismatch::plan_mismatch;

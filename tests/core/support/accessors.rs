@@ -6,7 +6,8 @@ use whyreplace::schema::UnlistedKind;
 /// An accessor's output, for one resource if it takes one.
 pub type Accessor = fn(&Comparison, u32) -> String;
 
-pub const ACCESSORS: [(&str, Accessor); 46] = [
+pub const ACCESSORS: [(&str, Accessor); 47] = [
+    ("decided_outcome", |comparison, _| format!("{:?}", comparison.decided_outcome())),
     ("object_names", |comparison, _| format!("{:?}", comparison.object_names())),
     ("object", |comparison, _| format!("{:?}", comparison.object(0).map(|object| object.findings(0)))),
     ("is_unchanged", |comparison, id| comparison.is_unchanged(id).to_string()),

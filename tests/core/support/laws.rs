@@ -28,6 +28,11 @@ impl Pair {
         whyreplace::compare(old, new, Some(written(rules)), self.options.clone())
     }
 
+    /// `None` if the generated rules conflict, so that the comparison is refused.
+    pub fn compare_valid(&self, rules: &Rules) -> Option<Comparison> {
+        Some(self.compare(rules)).filter(|comparison| !comparison.report().resources.is_empty())
+    }
+
     fn verdict(&self, rules: &Rules) -> Strength {
         verdict(&self.compare(rules))
     }
@@ -64,26 +69,15 @@ impl Pair {
         assert_no_stronger((weaker.0, least), stronger);
     }
 
-    /// With misspelled keywords, a verdict covers the result of the correct ones.
-    pub fn a_misspelt_word_allows_the_right_one(&self, costs: &Rules, more: &Rules) {
-        let [right, misspelt] = ["", "x"].map(|extra| {
-            let misspell = |words: &Value| {
-                words
-                    .as_array()
-                    .unwrap()
-                    .iter()
-                    .map(|word| format!("{extra}{}", word.as_str().unwrap()))
-                    .collect()
-            };
-            let more = more.iter().map(|(pattern, words)| (pattern.clone(), misspell(words)));
-            self.verdict(&costs.clone().into_iter().chain(more).collect())
-        });
-        assert!(misspelt.1 <= right.1 && right.0 <= misspelt.0, "{misspelt:?} excludes {right:?}");
+    /// With a misspelled keyword, there is no verdict.
+    pub fn a_misspelled_keyword_is_refused(&self, rules: &Rules) {
+        let misspelled = joined(rules, json!({"a": ["imutable"]}).as_object().unwrap());
+        assert!(self.compare_valid(&misspelled).is_none());
     }
 
     /// In order of severity: likely ≤ certain ≤ verdict ≤ plain.
     pub fn suggestions_only_weaken(&self, rules: &Rules) {
-        let comparison = self.compare(rules);
+        let Some(comparison) = self.compare_valid(rules) else { return };
         let suggested = comparison.suggested(0).unwrap();
         let (certain, likely) = (both(&suggested.certain), both(&suggested.likely));
         assert_no_stronger(likely, certain);
@@ -93,7 +87,7 @@ impl Pair {
 
     /// Accepted suggestions give their predicted outcome, alone and together.
     pub fn suggestions_keep_their_promise(&self, rules: &Rules) {
-        let comparison = self.compare(rules);
+        let Some(comparison) = self.compare_valid(rules) else { return };
         let suggested = comparison.suggested(0).unwrap();
         let findings = comparison.findings(0);
         let suggestions: Vec<_> = findings.into_iter().filter_map(|finding| finding.suggestion).collect();
@@ -126,7 +120,7 @@ impl Pair {
 
     /// Equal documents have no differences, except for unknown or masked values.
     pub fn equals_do_not_differ(&self, rules: &Rules) {
-        let comparison = self.compare(rules);
+        let Some(comparison) = self.compare_valid(rules) else { return };
         // A tagged NaN equals nothing, not even itself.
         if self.old.to_string().contains(signature::SPECIAL_NUMBER) {
             return;
@@ -139,7 +133,7 @@ impl Pair {
 
     /// Counts and certainty agree with the findings.
     pub fn counts_agree(&self, rules: &Rules) {
-        let comparison = self.compare(rules);
+        let Some(comparison) = self.compare_valid(rules) else { return };
         let resource = &comparison.report().resources[0];
         let (counts, verdict) = (resource.counts, &resource.verdict);
         let findings = comparison.findings(0);
@@ -188,9 +182,9 @@ fn written(rules: &Rules) -> Vec<u8> {
 /// The strongest action that an outcome allows, and the weakest.
 type Strength = (Action, Action);
 
+/// What the rules decide, without the doubts that `verdict` adds.
 fn verdict(comparison: &Comparison) -> Strength {
-    let verdict = &comparison.report().resources[0].verdict;
-    (verdict.action, verdict.at_least)
+    both(&comparison.decided_outcome().unwrap())
 }
 
 fn both(outcome: &Outcome) -> Strength {

@@ -123,7 +123,7 @@ describe("a replacement without its steps", () => {
   const STEPS = ["delete-replaced", "replace", "create-replacement"];
   const blocks = (...ops: string[]) =>
     diff(
-      ops.map((op) => block(op, ROLE, "api")),
+      ops.map((op) => block(op as "replace", ROLE, "api")),
       "+-1 to replace",
     );
   const TABLE_ROWS = ["     Type  Name  Plan", " +-  └─ aws:iam:Role  api  replace  [diff: ~name]"];

@@ -150,7 +150,8 @@ function expectHidden(report: Report, values: string[], readable = `${PORTS[1]}`
 
   const leaking = Object.entries(outputs).filter(([, text]) => values.some((value) => text.includes(value)));
   expect(leaking.map(([name]) => name)).toEqual([]);
-  expect(outputs["verbose"]).toContain(readable);
+  const { verbose } = outputs;
+  expect(verbose).toContain(readable);
 }
 
 const trials = Object.entries(REASONS).flatMap(([reason, members]) =>

@@ -118,7 +118,8 @@ function mapResources(
   const release = report.version && { version: report.version };
   if (!isPlan(report)) {
     const { schema, format, identical } = report;
-    return { ...compared(report), schema, ...release, format, identical, diagnostics };
+    const fields = format === "refused" ? report : compared(report);
+    return { ...fields, schema, ...release, format, identical, diagnostics };
   }
   const { schema, format, summary, stacks, causes } = report;
   const reduced = (resource: Resource): Resource => ({ ...place(resource), ...compared(resource) });

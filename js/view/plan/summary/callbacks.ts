@@ -1,7 +1,8 @@
 // A Pulumi preview skips an `apply()` callback whose value is unknown, and lists the resources that it would create as deleted.
 
-import { happensTo, hasEvent, isPast, isPulumiResource } from "../../../model/actions.js";
+import { happensTo, hasEvent, isPast } from "../../../model/actions.js";
 import type { Resource } from "../../../model/report.js";
+import { isPulumiResource } from "../../../text/names.js";
 
 export const CALLBACK_CAVEAT =
   "A preview can also list a resource as deleted because the program creates it inside `apply()`. The update then keeps it.";

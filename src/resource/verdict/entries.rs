@@ -8,9 +8,9 @@
 //!
 //! The tool sees only `size` change, so `hours` is counted, but is no finding.
 
-use crate::resource::verdict::documents::Documents;
-use crate::resource::verdict::plan_metadata::PlanMetadata;
-use crate::resource::verdict::undisplayed::visible_part;
+use super::documents::Documents;
+use super::plan_metadata::PlanMetadata;
+use super::undisplayed::visible_part;
 use crate::schema::{Action, Classification, SettledBy};
 use json_diff::path::Path;
 use json_diff::path_set::PatternSet;
