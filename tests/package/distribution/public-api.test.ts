@@ -21,10 +21,10 @@ function declarations(file: string): string[] {
 }
 
 test("type declarations", async () => {
-  const names = readdirSync(join(directory, "types"), { recursive: true, encoding: "utf8" });
+  const names = readdirSync(join(directory, "types-commonjs"), { recursive: true, encoding: "utf8" });
   const files = [
     "element.d.ts",
-    ...names.filter((name) => name.endsWith(".d.ts")).map((name) => join("types", name)),
+    ...names.filter((name) => name.endsWith(".d.ts")).map((name) => join("types-commonjs", name)),
   ];
   await expect(`${[...new Set(files.flatMap(declarations))].sort().join("\n")}\n`).toMatchFileSnapshot(
     "../../snapshots/declarations.txt",

@@ -20,7 +20,7 @@ function expectDocumented(page: string, names: string[]): void {
 
 /** Lists the members of a published interface, except deprecated ones. */
 function membersOf(name: string, file: string): string[] {
-  const source = readFileSync(join(directory, "types", file), "utf8");
+  const source = readFileSync(join(directory, "types-commonjs", file), "utf8");
   const body = new RegExp(`^(?:export )?interface ${name}[ <].*?^}`, "ms").exec(source)?.[0] ?? "";
   const current = body.replace(/@deprecated.*?\*\/\s+\w+/gs, "");
   return current.match(/(?<=^ {4}(?:readonly )?)\w+(?=\??:)/gm) ?? [];
