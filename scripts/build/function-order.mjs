@@ -11,7 +11,7 @@ const SHINGLE_LENGTH = 6;
 /** A sequence that more functions have says little about any of them. */
 const MAX_OWNERS = 400;
 /** The distance in bytes at which a placed function counts half as much. */
-const HALF_LIFE = 20_000;
+const HALF_LIFE = 10_000;
 
 /**
  * Names each function by its new position, for `wasm-opt --reorder-functions-by-name`. The module must have no names yet.
