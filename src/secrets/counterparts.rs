@@ -13,6 +13,7 @@
 use super::credentials::{decoded, is_base64};
 use super::names::NameKind;
 use super::texts::SecretTexts;
+use json_diff::diff::GAP;
 use json_diff::json::NodeKind;
 use json_diff::kinds::ValueType;
 use json_diff::pulumi_value;
@@ -193,6 +194,8 @@ type Indexed<'d> = (usize, Cursor<'d>);
 fn paired_elements<'d>(old: Cursor<'d>, new: Cursor<'d>) -> Vec<[Indexed<'d>; 2]> {
     let [old, new] =
         [old, new].map(|side| if side.is_map() { vec![side] } else { side.elements().collect() });
+    // Pulumi's text pairs elements itself, and gaps keep each at its printed index.
+    let is_aligned = old.last().is_some_and(|last| last.json() == GAP);
     let (old, new) = (only_in(&old, &new), only_in(&new, &old));
 
     let mut owners: BTreeMap<[&str; 2], Option<usize>> = BTreeMap::new();
@@ -219,7 +222,10 @@ fn paired_elements<'d>(old: Cursor<'d>, new: Cursor<'d>) -> Vec<[Indexed<'d>; 2]
     }
 
     let rest: Vec<Indexed> = (0..old.len()).filter(|at| !is_paired[*at]).map(|at| old[at]).collect();
-    if rest.len() == unpaired.len() {
+    if is_aligned {
+        let partner = |index| Some(rest[rest.binary_search_by_key(&index, |before| before.0).ok()?]);
+        pairs.extend(unpaired.into_iter().filter_map(|after| Some([partner(after.0)?, after])));
+    } else if rest.len() == unpaired.len() {
         pairs.extend(rest.into_iter().zip(unpaired).map(<[Indexed; 2]>::from));
     }
     pairs

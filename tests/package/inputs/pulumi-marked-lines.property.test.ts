@@ -112,3 +112,10 @@ test.each([1, 2])("the rows are the marked lines, seed %d", (seed) => {
     plan.dispose();
   }
 });
+
+test("a removed secret does not hide the edit of another element", () => {
+  const items = ['+ [0]: "first"', '~ [1]: "small" => "large"', `- [2]: ${SECRET}`];
+  const list = `  ~ sizes: [\n${items.map((item) => `      ${item}\n`).join("")}    ]\n`;
+  const [resource] = review(`~ ${TYPE}: (update)\n    [urn=${urn(TYPE, "edge")}]\n${list}`).resources;
+  expect(resource?.rows.find(({ path }) => path === "sizes[1]")?.new?.text).toBe('"large"');
+});
