@@ -2,7 +2,7 @@
 
 import type { Conclusion, Counts, Diagnostic, Prediction } from "../generated/types.js";
 import { sumBy } from "../text/collections.js";
-import { conclusionOf, isExcerpt } from "./conclusion.js";
+import { conclusionOf, isExcerpt, unreadHunks } from "./conclusion.js";
 import { isStream, objectsOf } from "./line-diff.js";
 import type { PlainComparison, Verdict } from "./report.js";
 import { actionRank } from "./verdict.js";
@@ -21,8 +21,8 @@ const NO_CHANGE = { action: "no-op", atLeast: "no-op", certainty: "definite" } a
 export function fieldsOfObjects(whole: PlainComparison): Partial<PlainComparison> {
   const objects = objectsOf(whole).map(({ report }) => report);
   const [gravest] = [...objects].sort((a, b) => gravity(b) - gravity(a));
-  const outcomes = gravest ? outcomesOf(whole, gravest) : withoutChanges(whole);
-  if (!isStream(whole)) return outcomes;
+  const outcomes = gravest ? outcomesOf(whole, gravest, objects) : withoutChanges(whole);
+  if (!isStream(whole)) return withUnreadHunks(whole, outcomes);
 
   const total = (name: string) => [name, sumBy(objects, ({ counts }) => counts[name as keyof Counts])];
   return {
@@ -47,11 +47,35 @@ function gravity(object: PlainComparison): number {
 
 type WholeOutcomes = Pick<PlainComparison, "verdict" | "plain" | "suggested"> & { conclusion: Conclusion };
 
-function outcomesOf(whole: PlainComparison, gravest: PlainComparison): WholeOutcomes {
-  const { verdict, plain, suggested } = gravest;
-  const { expected, normalized, withRules } = conclusionOf(gravest);
+/** The gravest object may only differ in spelling, so the outcomes after normalizing can be another's. */
+function outcomesOf(
+  whole: PlainComparison,
+  gravest: PlainComparison,
+  objects: PlainComparison[],
+): WholeOutcomes {
+  const remaining = (object: PlainComparison) => actionRank(conclusionOf(object).normalized.action);
+  const lasting = objects.reduce((most, each) => (remaining(each) > remaining(most) ? each : most), gravest);
+
+  const { verdict, plain } = gravest;
+  const { expected, withRules } = conclusionOf(gravest);
+  const { normalized } = conclusionOf(lasting);
   const conclusion = { ...conclusionOf(whole), expected: noCalmer(expected, verdict), normalized, withRules };
-  return { verdict: { ...verdict }, plain, suggested, conclusion };
+  return { verdict: { ...verdict }, plain, suggested: lasting.suggested, conclusion };
+}
+
+/** An unread hunk may belong to no object. If they have no change, the outcome stays as open as that of the whole diff. */
+function withUnreadHunks(whole: PlainComparison, outcomes: WholeOutcomes): WholeOutcomes {
+  const own = conclusionOf(whole);
+  const { conclusion } = outcomes;
+  if (unreadHunks(own) === 0) return outcomes;
+
+  const kept = (name: "expected" | "normalized") =>
+    (conclusion[name].action === "no-op" ? own : conclusion)[name];
+  return {
+    ...outcomes,
+    verdict: outcomes.verdict.action === "no-op" ? { ...whole.verdict } : outcomes.verdict,
+    conclusion: { ...conclusion, expected: kept("expected"), normalized: kept("normalized") },
+  };
 }
 
 /** A rejected object, or one that Helm deletes, has only an update in its own prediction. */

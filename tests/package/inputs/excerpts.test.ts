@@ -44,6 +44,12 @@ describe("secrets", () => {
   });
 });
 
+test("a mismatch in one file does not hide another file's edit", () => {
+  const edit = ["--- a/db.yaml", "+++ b/db.yaml", "@@ -1 +1 @@", "-size: 1", "+size: 2"];
+  const { conclusion, suggested } = diff(...GIT, ...RETYPED, ...edit);
+  expect([conclusion.normalized.action, suggested.likely.action]).toEqual(["update", "update"]);
+});
+
 describe("a change that is not read", () => {
   test.each([
     ["an indented hunk", ["and also:", "    @@ -9,2 +9 @@", "     disk:", "    -  size: 100"]],
@@ -59,6 +65,18 @@ describe("a change that is not read", () => {
     expect(pathsOf(report)).toContain("spec.port");
     expect(report.conclusion?.reasons).toContainEqual({ kind: "unread-hunks", path: "", detail: "1" });
     expect(report.conclusion?.normalized.verdict).toBe("update-or-replace");
+  });
+
+  test("outside of every object leaves their verdict open too", () => {
+    const binary = "Binary files a/keys.jks and b/keys.jks differ";
+    const other = ["--- a/db.yaml", "+++ b/db.yaml"];
+    const retyped = diff(...GIT, ...RETYPED, ...other, ...RETYPED, binary);
+    expect(retyped.conclusion.normalized.verdict).toBe("update-or-replace");
+
+    const comment = ["@@ -1,2 +1,2 @@", "-# one", "+# two", " port: 80"];
+    const { verdict, conclusion } = diff(...GIT, ...comment, ...other, ...comment, binary);
+    expect(verdict).toMatchObject({ action: "update", certainty: "possible" });
+    expect(conclusion.expected.verdict).toBe("update-or-replace");
   });
 
   test("a final newline is no such change", () => {
@@ -147,7 +165,7 @@ describe("dots", () => {
     ["spec:\n  zone: ...\n...\n  size: N\n", "spec.size"],
     ["spec:\n  zone: a\n...\n  tier: b\n…\n# comment\n  size: N\n", "spec.size"],
     ["# values.yaml\n...\n  # comment\nsize: N\n", "size"],
-    ["disks:\n...\n- size: N\n", "disks[1].size"],
+    ["disks:\n...\n- size: N\n", "disks[0].size"],
     ["script: |\n  a\n...\n  # N\nzone: a\n", "script"],
     ["size: N\n...\nzone: a\nsize: 0\n", "[0].size"],
     ["disk:\n  size: N\n...\n  size: 0\n", "[0].disk.size"],
