@@ -25,7 +25,7 @@ const PULUMI = { same: "no-op", refresh: "no-op", "read-discarded": "no-op" };
 await runAsScript(import.meta.url, ([folder]) => {
   if (folder === undefined) throw new Error("usage: node scripts/generate/corpus-counts.mjs FOLDER");
   const counts = Object.fromEntries(filesOf(folder).map((file) => [file, countsOf(join(folder, file))]));
-  writeFileSync(join(root, "tests", "corpus-counts.json"), `${JSON.stringify(counts, null, 1)}\n`);
+  writeFileSync(join(root, "tests", "corpus-counts.json"), `${JSON.stringify(counts, null, 2)}\n`);
 });
 
 /** Files below a folder that may be plans, with the folder that they are in. */
@@ -117,9 +117,17 @@ function plansIn(value) {
 function ofTerraform(plan) {
   const deferred = (plan.deferred_changes ?? []).map((each) => each.resource_change);
   return [...(plan.resource_changes ?? []), ...deferred].map(({ change }) => {
-    const action = TERRAFORM[change.actions.join(",")];
+    const action = TERRAFORM[change.actions.join(",")] ?? impliedAction(change);
     return change.importing && action === "no-op" ? "import" : action;
   });
+}
+
+/** For actions that Terraform does not have, the values decide. An entry without any is not counted. */
+function impliedAction({ actions, before = null, after = null }) {
+  if (actions.length === 0) return undefined;
+  if (JSON.stringify(before) === JSON.stringify(after)) return "no-op";
+  if (before === null) return "create";
+  return after === null ? "delete" : "update";
 }
 
 /** One action for each resource: of a replacement only what it is. */

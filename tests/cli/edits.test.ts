@@ -79,15 +79,18 @@ describe("a deletion and a creation", () => {
     expect(reviewed(moved(from, to, { user: "deploy-bot" })).resources[0]?.avoidedByMoves).toBe(isMoved);
   });
 
-  test("of a module instance does not take its credential along", () => {
+  test.each([
+    ["a", "b", true],
+    ["2025", "2026", false],
+  ])("of the module instances %j and %j moves a credential with its user: %s", (from, to, isMoved) => {
     const both = (name: string, values: object) =>
-      moved(`module.ci["a"].${name}`, `module.ci["b"].${name}`, values);
+      moved(`module.ci["${from}"].${name}`, `module.ci["${to}"].${name}`, values);
     const { resources } = reviewed(
       both("aws_iam_user.this", { name: "deploy-bot" }),
       both("aws_iam_access_key.this", { user: "deploy-bot" }),
     );
-    expect(resources.map(({ avoidedByMoves }) => avoidedByMoves)).toEqual([true, false, false, false]);
-    expect(resources[0]?.fixes[0]?.snippets[0]?.code).toContain("aws_iam_user.this");
+    expect(resources.map(({ avoidedByMoves }) => avoidedByMoves)).toEqual([isMoved, false, isMoved, false]);
+    expect(resources[0]?.fixes[0]?.snippets[0]?.code).toContain(`module.ci["${to}"]`);
   });
 
   const policy = (first: string, second: string) =>

@@ -93,6 +93,12 @@ function update(steps: Step[], failed?: Step): string {
   return `${PROMPT} yes\nUpdating (prod):\n${table(steps, "Status", statusOf)}${errors}${done}Duration: 9s\n`;
 }
 
+/** Skips the first step that is no deletion. */
+function withoutOne(steps: Step[]): Step[] {
+  const skipped = steps.find(({ op }) => op !== "delete");
+  return steps.filter((step) => step !== skipped);
+}
+
 const ENDINGS: Record<string, (steps: Step[]) => string> = {
   declined: () => `${PROMPT} no\nconfirmation declined, not proceeding with the update\n`,
   "details and an open menu": (steps) =>
@@ -100,7 +106,7 @@ const ENDINGS: Record<string, (steps: Step[]) => string> = {
   "a successful update": (steps) => update(steps),
   "details and an update": (steps) => details(steps) + update(steps),
   "a failed update": (steps) => update(steps.slice(0, 2), steps[1]),
-  "a skipped step": (steps) => update(steps.slice(1)),
+  "a skipped step": (steps) => update(withoutOne(steps)),
 };
 
 const RUNS = Array.from({ length: scaled(40) }, (_, seed) => randomSteps(seed + 1));
@@ -129,6 +135,21 @@ describe.each(Object.entries(ENDINGS))("a preview followed by %s", (_, ending) =
       }
     }
   });
+});
+
+test.each([
+  ["pulumi up", "succeeds", 0, "passed"],
+  ["pulumi up", "fails", 1, "undecided"],
+  ["pulumi up --target orders", "succeeds", 1, "failed"],
+])("after `%s` %s, %d previewed deletions that it did not perform stay", (command, ending, kept, result) => {
+  const type = "aws:sqs/queue:Queue";
+  const deletion: Step = { op: "delete", type, name: "jobs" };
+  const creation: Step = { op: "create", type, name: "orders" };
+  const performed = update([creation], ending === "fails" ? creation : undefined);
+  const report = review(`$ ${command}\n${preview([deletion, creation])}${performed}`, { facts });
+
+  expect(report.summary.happens.delete).toBe(kept);
+  expect(gate(report, { failOn: ["delete"] }).result).toBe(result);
 });
 
 test("an update that turns into a replacement counts once, and stops the gates on both", () => {

@@ -265,7 +265,8 @@ describe.each([
           { ...options, ...more },
         ),
       );
-    expect(source({})).toContain("hunter2");
+    expect(source({ type: "thing" })).toContain("hunter2");
+    expect(source({})).not.toContain("hunter2");
     expect(source({ facts })).not.toContain("hunter2");
   });
 

@@ -2,36 +2,28 @@
 
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
-import { compare, defineRules, RuleError, toRules, toText } from "whyreplace";
+import { compare, defineRules, gate, RuleError, toRules, toText } from "whyreplace";
 
 test.each([
   { size: "interger" },
   { size: ["interger", "immutable", "unique"] },
   { "size.": "integer", size: "immutable" },
-])("the rules %j replace nothing", (topic) => {
+])("the rules %j give no action", (topic) => {
   const rules = JSON.stringify({ topic });
   for (const extra of [{}, { remote: { size: "6" } }]) {
-    const { verdict, changedProperties } = compare(
-      { size: "6" },
-      { size: 6 },
-      { type: "topic", rules, ...extra },
-    );
-    expect(verdict).toMatchObject({
-      replaces: [],
-      deleteBeforeReplace: false,
-      certainty: "possible",
-      detailedDiff: [{ kind: "update" }],
-    });
-    expect(changedProperties).toMatchObject([{ action: "update" }]);
+    const report = compare({ size: "6" }, { size: 6 }, { type: "topic", rules, ...extra });
+    expect(report.diagnostics).toMatchObject([{ severity: "error", document: "rules" }]);
+    expect(() => report.verdict).toThrow(/no verdict/);
+    expect(() => report.changedProperties).toThrow();
   }
   expect(() => defineRules(rules)).toThrow(RuleError);
 });
 
-test("a valid rule beside a typo still replaces", () => {
+test("a valid rule beside a typo gives no action either", () => {
   const rules = { "*": { size: "interger", name: "immutable" } };
-  expect(compare({ size: "6", name: "a" }, { size: 6, name: "b" }, { rules }).verdict.replaces).toEqual([
-    "name",
-  ]);
+  const report = compare({ size: "6", name: "a" }, { size: 6, name: "b" }, { rules });
+  expect(() => report.verdict).toThrow(/no verdict/);
+  expect(gate(report, { failOn: ["replace"] }).result).toBe("undecided");
 });
 
 test("defineRules returns valid rules", () => {

@@ -13,21 +13,18 @@ const DATABASE = {
 };
 
 test.each([
-  [{ partitions: "immutable" }, "likely-replace", "undecided", []],
-  [{ engine: "case-insensitive" }, "likely-replace", "undecided", []],
-  [{ identifier: "immutable" }, "likely-replace", "passed", ["assumed-update"]],
-  [{ storage_encrypted: "mutable" }, "update", "passed", []],
-  [{ storage_encrypted: "immutable" }, "replace", "failed", []],
-])("encrypting a database under %j", (paths, verdict, result, warnings) => {
+  [{ partitions: "immutable" }, "likely-replace", "undecided"],
+  [{ engine: "case-insensitive" }, "likely-replace", "undecided"],
+  [{ identifier: "immutable" }, "likely-replace", "undecided"],
+  [{ storage_encrypted: "mutable" }, "update", "passed"],
+  [{ storage_encrypted: "immutable" }, "replace", "failed"],
+])("encrypting a database under %j", (paths, verdict, result) => {
   const options = { facts: withInference(facts), rules: JSON.stringify({ "*": paths }) };
   const report = compare(DATABASE, { ...DATABASE, storage_encrypted: true }, options);
   expect(report.conclusion.expected.verdict).toBe(verdict);
   expect(report.rows?.map(({ effect }) => effect?.verdict)).toEqual([verdict]);
   expect(report.conclusion.fix?.edits ?? []).toEqual([]);
-  expect(gate(report, { failOn: ["replace"] })).toMatchObject({
-    result,
-    warnings: warnings.map((code) => ({ code })),
-  });
+  expect(gate(report, { failOn: ["replace"] })).toMatchObject({ result, warnings: [] });
 });
 
 test.each([
