@@ -1,5 +1,6 @@
 // Decides whether an input needs the provider facts, which are a large download.
 
+import { isStream } from "#package/model/line-diff.js";
 import type { Comparison, Report } from "#package/model/report.js";
 import { isPlan } from "#package/model/resources.js";
 import { NO_RULES, pairOptions, type Settings } from "./inputs.js";
@@ -19,6 +20,7 @@ export function needsFacts(report: Report, settings: Settings): boolean {
   const { providerFacts, infersType, rules, type } = settings;
   if (isPlan(report)) return report.format !== "refused";
   if (providerFacts === false) return false;
+  if (isStream(report)) return true;
   // Without a type, inference needs the facts even if there are rules: a fitting type masks sensitive values.
   if (infersType && (!type || rules === NO_RULES)) return true;
   if (isCustomType(type)) return statesType(report, settings);
