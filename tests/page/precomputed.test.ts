@@ -127,6 +127,7 @@ describe("the page, before the module has loaded,", () => {
     const sender = await site.page();
     await sender.compare('{"shards": 1}', '{"shards": 2}');
     await sender.page.getByRole("button", { name: "Share", exact: true }).click();
+    await sender.page.getByRole("radio", { name: "Full input" }).check();
     const { shown, page, release } = await open(
       await sender.page.getByRole("textbox", { name: "Link" }).inputValue(),
     );

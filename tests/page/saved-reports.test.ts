@@ -140,7 +140,7 @@ describe("an invalid report", () => {
   const finding = (at: number, field: string) => ["findings", at, field];
   test.each<[name: string, report: () => unknown, message: string]>([
     ["a text that is no JSON", () => "<b>no</b>", "the report must be JSON."],
-    ["a number", () => 3, "the report must be an object."],
+    ["the text of a number", () => "3", "the report must be an object."],
     ["an empty object", () => ({}), "schema must be 1."],
     ["an invalid version", withAt(["schema"], 0), "schema must be 1."],
     ["no findings", withAt(["findings"], {}), "findings must be a list."],
@@ -175,6 +175,14 @@ describe("an invalid report", () => {
     await set(pair());
     await shown.page.locator(".verdict").waitFor();
     expect(await failure.count()).toBe(0);
+  });
+
+  test("a number is refused like any other input of the wrong type", async () => {
+    await strict();
+    await set(3);
+    expect(await shown.page.locator(".failure").innerText()).toBe(
+      "Invalid input: report must be JSON text, bytes or an object, not number.",
+    );
   });
 
   test("markup in its strings stays text, and duplicate paths are harmless", async () => {

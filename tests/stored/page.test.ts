@@ -23,7 +23,7 @@ const verdictOf = (report: PlainReport) =>
     ? { format: report.format, summary: { happens: report.summary.happens } }
     : { format: report.format, verdict: { action: report.verdict.action } };
 
-test.each(LINKS)("the link %s", async (_, fragment) => {
+test.each(LINKS)("the link %s", async (name, fragment) => {
   const { report, plan } = await api.fromFragment(fragment);
   const { page } = await site.tab();
   await page.addInitScript(() => {
@@ -34,7 +34,8 @@ test.each(LINKS)("the link %s", async (_, fragment) => {
   await page.goto(site.url + fragment);
 
   const source = report ?? (plan === undefined ? undefined : api.review(plan));
-  expect(await firstVerdict(page)).toMatchObject(source ? verdictOf(source) : { format: "pair" });
+  const format = name.includes("templates") ? "cloudformation-templates" : "pair";
+  expect(await firstVerdict(page)).toMatchObject(source ? verdictOf(source) : { format });
 });
 
 test.each(REPORTS)("the report %s", async (file) => {
