@@ -2,7 +2,7 @@ import { checkRuleSet } from "../bridge/valid-rules.js";
 import type { RuleSet } from "../model/options.js";
 import type { SpelledRules } from "../model/spelled-rules.js";
 
-export { RuleError } from "../bridge/valid-rules.js";
+export { RuleError } from "../model/rule-error.js";
 
 /**
  * Validates a rule set and returns it. Call it once at startup, so that a typo stops a tool before it compares anything.

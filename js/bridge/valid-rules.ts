@@ -3,22 +3,11 @@
 
 import { REFUSED_RULE_CODES } from "../generated/refusals.js";
 import type { Diagnostic } from "../generated/types.js";
+import { RuleError } from "../model/rule-error.js";
 import { type EncodedDocument, isObjectInput } from "./documents.js";
 import { isPlainObject } from "./encode.js";
 import { buffer, call, runtime } from "./module.js";
 import { encodedRuleSet, type RuleObject } from "./type-rules.js";
-
-/** Thrown by `defineRules` and the code generators for a rule set that `diff` refuses. */
-export class RuleError extends TypeError {
-  override readonly name = "RuleError";
-  /** The refused rules. For an object, positions refer to `JSON.stringify(rules)`. */
-  readonly diagnostics: readonly Diagnostic[];
-
-  constructor(message: string, diagnostics: readonly Diagnostic[]) {
-    super(message);
-    this.diagnostics = diagnostics;
-  }
-}
 
 function refusedRules(text: EncodedDocument): Diagnostic[] {
   const diagnostics = call((module) => module.checkRules(buffer(text)) as Diagnostic[]);
