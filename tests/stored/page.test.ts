@@ -23,20 +23,24 @@ const verdictOf = (report: PlainReport) =>
     ? { format: report.format, summary: { happens: report.summary.happens } }
     : { format: report.format, verdict: { action: report.verdict.action } };
 
-test.each(LINKS)("the link %s", async (name, fragment) => {
-  const { report, plan } = await api.fromFragment(fragment);
-  const { page } = await site.tab();
-  await page.addInitScript(() => {
-    addEventListener("why-replace-verdict", (event) =>
-      Reflect.set(window, "told", [(event as CustomEvent).detail]),
-    );
-  });
-  await page.goto(site.url + fragment);
+// The first two releases have shapes of their own, and the last stands for the rest. open.test.ts opens every link.
+test.each(LINKS.filter(([name]) => /^0\.(?:1\.0|21\.0)/.test(name)))(
+  "the link %s",
+  async (name, fragment) => {
+    const { report, plan } = await api.fromFragment(fragment);
+    const { page } = await site.tab();
+    await page.addInitScript(() => {
+      addEventListener("why-replace-verdict", (event) =>
+        Reflect.set(window, "told", [(event as CustomEvent).detail]),
+      );
+    });
+    await page.goto(site.url + fragment);
 
-  const source = report ?? (plan === undefined ? undefined : api.review(plan));
-  const format = name.includes("templates") ? "cloudformation-templates" : "pair";
-  expect(await firstVerdict(page)).toMatchObject(source ? verdictOf(source) : { format });
-});
+    const source = report ?? (plan === undefined ? undefined : api.review(plan));
+    const format = name.includes("templates") ? "cloudformation-templates" : "pair";
+    expect(await firstVerdict(page)).toMatchObject(source ? verdictOf(source) : { format });
+  },
+);
 
 test.each(REPORTS)("the report %s", async (file) => {
   const report = fixture(file);
