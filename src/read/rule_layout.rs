@@ -132,12 +132,12 @@ impl LayoutEditor<'_> {
         let line_break = self.line_break_to(last.start);
         let mut lines = String::new();
         for (name, value) in added {
-            lines += &format!("{line_break}{}:", yaml_key(*name));
+            lines.extend([&*line_break, yaml_key(*name), ":"]);
             for (path, words) in value.entries() {
-                lines += &format!("{line_break}  {}: {}", yaml_key(path), words.json());
+                lines.extend([&*line_break, "  ", yaml_key(path), ": ", words.json()]);
             }
             if value.entries().len() == 0 {
-                lines += &format!(" {}", value.json());
+                lines.extend([" ", value.json()]);
             }
         }
 

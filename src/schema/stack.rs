@@ -8,6 +8,7 @@ use ts_rs::TS;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct Stack {
     /// Unique in the report: `project/stack` for Pulumi, `plan-1`, `plan-2`, … for concatenated plans, otherwise `default`.
     pub name: String,

@@ -468,6 +468,9 @@ pub struct NestedValue {
 /// Resolves the value to descend into, given the patterns that reach it.
 pub type OpenValue<'a> = &'a dyn Fn(&Rc<Document>, NodeId, &[u32]) -> Option<NestedValue>;
 
+/// Gets each value that patterns reach, with its document and its level.
+pub type Visitor<'v> = &'v mut dyn FnMut(&Rc<Document>, NodeId, &[u32]);
+
 /// Visits only the descendants of `value` that patterns reach, excluding `value` itself.
 /// `look_into` unwraps secrets and embedded documents.
 pub fn reach(
@@ -476,7 +479,7 @@ pub fn reach(
     value: NodeId,
     level: Level,
     look_into: OpenValue,
-    visit: &mut dyn FnMut(&Rc<Document>, NodeId, &[u32]),
+    visit: Visitor,
 ) {
     let mut pending = vec![(Rc::clone(document), value, level)];
     while let Some((document, value, level)) = pending.pop() {

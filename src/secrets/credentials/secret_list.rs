@@ -36,7 +36,8 @@ impl SecretList {
             return self;
         }
         let own = self.paths.list().iter().cloned().zip(self.evidence);
-        Vec::from_iter(own.chain(paths.into_iter().map(|path| (path, SecretEvidence::Declared)))).into()
+        let declared = paths.into_iter().map(|path| (path, SecretEvidence::Declared));
+        own.chain(declared).collect::<Vec<_>>().into()
     }
 
     /// The paths to redact.

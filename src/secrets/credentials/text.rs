@@ -250,7 +250,7 @@ impl<'t> TextScanner<'t> {
             if length <= MAX_NAME {
                 match spaced_key(text, at..at + length) {
                     Some(column) => {
-                        self.read_name(&text[column..at + length], WordPosition { column, ..position })
+                        self.read_name(&text[column..at + length], WordPosition { column, ..position });
                     }
                     None => self.read_name(word, position),
                 }

@@ -8,13 +8,7 @@ use json_diff::pulumi_value::{self, Opened, Scalar};
 use std::rc::Rc;
 
 /// Visits the descendants that patterns reach. `level` is the trie level of `value` itself.
-pub fn reach(
-    rules: &Rules,
-    document: &Rc<Document>,
-    value: NodeId,
-    level: Level,
-    visit: &mut dyn FnMut(&Rc<Document>, NodeId, &[u32]),
-) {
+pub fn reach(rules: &Rules, document: &Rc<Document>, value: NodeId, level: Level, visit: path_set::Visitor) {
     let look_into = |document: &Rc<Document>, node: NodeId, level: &[u32]| {
         looked_into(document, node, rules.equalities_at(level))
     };
@@ -28,7 +22,7 @@ pub fn reach_into_strings(
     document: &Rc<Document>,
     value: NodeId,
     level: Level,
-    visit: &mut dyn FnMut(&Rc<Document>, NodeId, &[u32]),
+    visit: path_set::Visitor,
 ) {
     let look_into = |document: &Rc<Document>, node: NodeId, level: &[u32]| {
         let declared = looked_into(document, node, rules.equalities_at(level));

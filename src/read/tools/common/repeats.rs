@@ -41,7 +41,8 @@ pub fn resolve(plan: &mut TextPlan, runs: &[RunIdentity]) {
         };
         if let Some(earlier) = alike.pop_if(is_repeated) {
             is_dropped[earlier] = true;
-            plan.stacks[index].name = plan.stacks[earlier].name.clone();
+            let name = plan.stacks[earlier].name.clone();
+            plan.stacks[index].name = name;
         }
         alike.push(index);
     }

@@ -115,7 +115,9 @@ impl TextPlan {
         }
 
         // A message stream has no fixed order.
-        changes.iter_mut().for_each(|of_stack| of_stack.order());
+        for of_stack in &mut changes {
+            of_stack.order();
+        }
         changes.iter().map(|of_stack| of_stack.join("\n")).collect()
     }
 
