@@ -5,7 +5,7 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 /// Adds the secrets that only a search of the whole input finds.
-type SecretSearch = Box<dyn Fn(&mut SecretTexts)>;
+type AddSecrets = Box<dyn Fn(&mut SecretTexts)>;
 
 /// Searching two documents takes longer than comparing them, so the search can wait until something is displayed.
 #[derive(Clone, Default)]
@@ -15,12 +15,12 @@ pub struct ReportSecrets {
 }
 
 struct DeferredSearch {
-    search: SecretSearch,
+    search: AddSecrets,
     result: OnceCell<Rc<SecretTexts>>,
 }
 
 impl ReportSecrets {
-    pub fn deferred(known: SecretTexts, search: SecretSearch) -> ReportSecrets {
+    pub fn deferred(known: SecretTexts, search: AddSecrets) -> ReportSecrets {
         let deferred = DeferredSearch { search, result: OnceCell::new() };
         ReportSecrets { known: Rc::new(known), deferred: Some(Rc::new(deferred)) }
     }

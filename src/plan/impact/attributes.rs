@@ -45,7 +45,7 @@ impl Setting {
 }
 
 /// The values of a repeated block, by their folded and dotted paths without indexes. The path is empty if the block cannot be read.
-pub type Block = Vec<(String, Setting)>;
+pub type BlockSettings = Vec<(String, Setting)>;
 
 /// A lookup returns one setting for each repeated block, none if the attribute is absent, and one if it is hidden.
 pub struct ResourceSettings<'p> {
@@ -155,7 +155,7 @@ impl<'p> ResourceSettings<'p> {
     }
 
     /// The repeated blocks at a dotted path, without what text hides.
-    pub fn blocks(&self, name: &str, side: Side) -> Vec<Block> {
+    pub fn blocks(&self, name: &str, side: Side) -> Vec<BlockSettings> {
         let path = self.resource_type.path_of(name);
         let first = path.split('.').next().unwrap_or(path);
         if side == Side::New && self.listing(first) == Some(Listing::Listed(ChangeKind::Delete)) {

@@ -10,7 +10,7 @@
 //! S3, Azure, R2 and Cloud Storage share this model, in every tool's spelling. A rule that is disabled, or that only moves objects
 //! or deletes previous versions, delete markers or incomplete uploads, expires nothing.
 
-use super::attributes::{Block, ResourceSettings, Setting};
+use super::attributes::{BlockSettings, ResourceSettings, Setting};
 use crate::providers::quirks::matches_glob;
 use json_diff::diff::Side;
 
@@ -53,20 +53,20 @@ const ROLES: [(&str, Role); 10] = [
 ];
 
 #[derive(Clone, PartialEq, Eq)]
-struct Term {
+struct ExpiryTerm {
     role: Role,
     /// The last key of its path, which an inline rule shares with one in a resource of its own.
     name: String,
     value: Setting,
 }
 
-impl Term {
-    fn new(path: &str, value: Setting) -> Term {
+impl ExpiryTerm {
+    fn new(path: &str, value: Setting) -> ExpiryTerm {
         let is_match = |patterns: &str| patterns.split(' ').any(|pattern| matches_glob(pattern, path));
         let listed = ROLES.iter().find(|(patterns, _)| is_match(patterns)).map(|(_, role)| *role);
         let role = if path.is_empty() { Role::Expiry } else { listed.unwrap_or(Role::Irrelevant) };
         let name = if role == Role::Prefix { "" } else { path.rsplit('.').next().unwrap_or(path) };
-        Term { role, name: name.to_owned(), value }
+        ExpiryTerm { role, name: name.to_owned(), value }
     }
 
     fn is_set(&self) -> bool {
@@ -82,7 +82,7 @@ impl Term {
     }
 
     /// Whether it selects no object that `old` does not. Values that cannot be shown are only tested for equality.
-    fn is_within(&self, old: &Term) -> bool {
+    fn is_within(&self, old: &ExpiryTerm) -> bool {
         if (self.role, &self.name) != (old.role, &old.name) || self.value.is_undetermined() {
             return false;
         }
@@ -100,26 +100,26 @@ impl Term {
 }
 
 pub struct LifecycleRule {
-    terms: Vec<Term>,
+    terms: Vec<ExpiryTerm>,
     /// Set if text may hide some of its settings. Only the rule at this position on the other side shares them.
     partial_at: Option<usize>,
 }
 
 impl LifecycleRule {
-    fn new(block: Block) -> LifecycleRule {
-        let terms = block.into_iter().map(|(path, value)| Term::new(&path, value));
+    fn new(block: BlockSettings) -> LifecycleRule {
+        let terms = block.into_iter().map(|(path, value)| ExpiryTerm::new(&path, value));
         LifecycleRule {
             terms: terms.filter(|term| term.role != Role::Irrelevant).collect(),
             partial_at: None,
         }
     }
 
-    fn terms_of(&self, role: Role) -> impl Iterator<Item = &Term> {
+    fn terms_of(&self, role: Role) -> impl Iterator<Item = &ExpiryTerm> {
         self.terms.iter().filter(move |term| term.role == role && term.is_set())
     }
 
     /// When it deletes current objects. Empty if it never does.
-    fn expiries(&self) -> impl Iterator<Item = &Term> {
+    fn expiries(&self) -> impl Iterator<Item = &ExpiryTerm> {
         let is_disabled = self
             .terms_of(Role::Switch)
             .any(|term| matches!(term.value.visible(), Some("Disabled" | "false")));
@@ -142,9 +142,9 @@ impl LifecycleRule {
     }
 
     /// Whether `new` has the list of alternatives that `member` belongs to, and adds none to it.
-    fn includes_list(&self, member: &Term, new: &LifecycleRule) -> bool {
+    fn includes_list(&self, member: &ExpiryTerm, new: &LifecycleRule) -> bool {
         // The provider may compute an unknown prefix beside the configured one, so skip it.
-        let is_listed = |term: &&Term| term.name == member.name && term.value != Setting::Unknown;
+        let is_listed = |term: &&ExpiryTerm| term.name == member.name && term.value != Setting::Unknown;
         let mut listed = new.terms_of(member.role).filter(is_listed).peekable();
         listed.peek().is_some()
             && listed.all(|term| self.terms_of(member.role).any(|old| term.is_within(old)))
@@ -168,7 +168,7 @@ pub fn changed_rules(settings: &ResourceSettings, property: &str) -> [Vec<Lifecy
         let shows_expiry = old.terms.iter().chain(&new.terms).any(|term| term.role == Role::Expiry);
         for rule in [old, new] {
             rule.partial_at = Some(position);
-            rule.terms.extend((!shows_expiry).then(|| Term::new("", Setting::Hidden)));
+            rule.terms.extend((!shows_expiry).then(|| ExpiryTerm::new("", Setting::Hidden)));
         }
     }
     [old, new]
@@ -176,7 +176,7 @@ pub fn changed_rules(settings: &ResourceSettings, property: &str) -> [Vec<Lifecy
 
 /// The expiry of a new rule that no old rule covers, preferably a visible one.
 pub fn earlier_expiry(old: &[LifecycleRule], new: &[LifecycleRule]) -> Option<Setting> {
-    let is_covered = |rule: &LifecycleRule, expiry: &Term| {
+    let is_covered = |rule: &LifecycleRule, expiry: &ExpiryTerm| {
         old.iter().any(|old| old.expiries().any(|earlier| expiry.is_within(earlier)) && old.includes(rule))
     };
     let uncovered = new.iter().flat_map(|rule| rule.expiries().filter(move |each| !is_covered(rule, each)));

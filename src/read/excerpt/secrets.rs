@@ -64,10 +64,10 @@ pub struct SecretScope {
 type Scopes = BTreeMap<Path, Rc<SecretScope>>;
 
 /// The parts of the old and the new input that follow an unindented `...`.
-type Gaps = [Vec<Range<usize>>; 2];
+type GapRanges = [Vec<Range<usize>>; 2];
 
 /// For two documents that may omit members, such as their `kind`.
-pub fn paths_in_partial(documents: [&Document; 2], gaps: &Gaps) -> Vec<(Path, SecretEvidence)> {
+pub fn paths_in_partial(documents: [&Document; 2], gaps: &GapRanges) -> Vec<(Path, SecretEvidence)> {
     let kinds = documents.map(|document| Cursor::root(document).text_of("kind"));
     let shown: Vec<&str> =
         kinds.iter().flatten().map(String::as_str).filter(|kind| *kind != OMITTED).collect();
@@ -88,7 +88,7 @@ pub fn paths_in_partial(documents: [&Document; 2], gaps: &Gaps) -> Vec<(Path, Se
 }
 
 /// The values of a Secret that follow a gap, which may hide the line `data:`.
-fn paths_after_gaps(documents: [&Document; 2], gaps: &Gaps) -> Vec<(Path, SecretEvidence)> {
+fn paths_after_gaps(documents: [&Document; 2], gaps: &GapRanges) -> Vec<(Path, SecretEvidence)> {
     let is_secret = |object: Cursor| object.text_of("kind").as_deref() == Some("Secret");
     let roots = documents.map(Cursor::root);
     if !roots.iter().any(|root| is_secret(*root) || root.elements().any(is_secret)) {
