@@ -18,12 +18,11 @@ function expectDocumented(page: string, names: string[]): void {
   expect(names.filter((name) => !documented.has(name))).toEqual([]);
 }
 
-/** Lists the members of a published interface, except deprecated ones. */
+/** Lists the members of a published interface. */
 function membersOf(name: string, file: string): string[] {
   const source = readFileSync(join(directory, "types-commonjs", file), "utf8");
   const body = new RegExp(`^(?:export )?interface ${name}[ <].*?^}`, "ms").exec(source)?.[0] ?? "";
-  const current = body.replace(/@deprecated.*?\*\/\s+\w+/gs, "");
-  return current.match(/(?<=^ {4}(?:readonly )?)\w+(?=\??:)/gm) ?? [];
+  return body.match(/(?<=^ {4}(?:readonly )?)\w+(?=\??:)/gm) ?? [];
 }
 
 test("every runtime export is documented", () => {
@@ -36,7 +35,7 @@ test.each([
   ["TextOptions", "render/text/report.d.ts"],
   ["MarkdownOptions", "render/markdown/report.d.ts"],
   ["SharedOptions", "share/links.d.ts"],
-])("every non-deprecated member of %s is documented", (name, file) => {
+])("every member of %s is documented", (name, file) => {
   expectDocumented("api.md", membersOf(name, file));
 });
 
