@@ -26,9 +26,11 @@ const hasFocus = (locator: Locator) => locator.evaluate((element) => element.mat
 const stateOf = (locator: Locator) =>
   locator.evaluate(({ value, checked, ariaPressed }: HTMLInputElement) => ({ value, checked, ariaPressed }));
 
-/** Returns the function that lets the analysis finish. */
-async function slowDown(start = () => shown.set({ rules: NEXT_RULES })) {
-  const release = await shown.stall("decide", start);
+/** Returns the function that lets the analysis finish. A reader's edit only decides again, and a script's starts over. */
+async function slowDown(edit?: () => Promise<void>) {
+  const release = edit
+    ? await shown.stall("decide", edit)
+    : await shown.stall("analyze", () => shown.set({ rules: NEXT_RULES }));
   await page.locator(".stale").waitFor();
   return () => shown.after(release);
 }
