@@ -16,6 +16,7 @@ interface Candidate {
   attributes: Attribute[];
 }
 
+/** No type is inferred from fewer keys, apart from those that any resource can have. */
 const MIN_KEYS = 3;
 
 /** Keys that fit more types than this say nothing about any of them. */
