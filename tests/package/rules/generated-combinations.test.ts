@@ -158,10 +158,11 @@ const CASES: Case[] = [
       [{ a: PORTS }, { a: [{ port: 2, note: 1 }, { port: 1 }] }, "update"],
       [{ a: PORTS }, { a: [{ port: 3 }, { port: 1 }] }, "replace"],
       [{ a: overTcp(200) }, { a: ports(200).reverse() }, "same"],
-      [{ a: overTcp(201) }, { a: ports(201).reverse() }, "replace"],
       [{ b: [{ path: "p/y" }, { path: "p/z" }] }, { b: [{ path: "z" }, { path: "y" }] }, "same"],
     ],
     lives: [
+      // Above this length, the core pairs by position, and its diff refuses the replacement.
+      [stored({ a: overTcp(201) }), { a: ports(201).reverse() }, "same"],
       [
         applied({ a: [{ port: 2, pin: 1 }, { port: 1 }] }, { a: PORTS }),
         { a: [{ port: 2, pin: 1 }, { port: 1 }] },
