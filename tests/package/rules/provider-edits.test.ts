@@ -299,6 +299,14 @@ describe.each(PROVIDER_LANGUAGES)("in $language", ({ generate, preview }) => {
     expect(inputsIn).toEqual({ size: 20 });
   });
 
+  test("a response that includes the old state stores no earlier value without the secret mark", async () => {
+    const inputs = { name: "example.com." };
+    const olds = applied(inputs, { ...inputs, _earlierValues: [["name", "Example.com"]] });
+
+    const [[result] = []] = await preview([{ source: generate({}), previews: [{ olds, news: inputs }] }]);
+    expect(result?.state).toEqual({ ...inputs, _inputKeys: { name: true } });
+  });
+
   test("no line is wider than the page's dialog", () => {
     const lines = new Set(runs.flatMap(({ source }) => source.split("\n")));
     expect([...lines].filter((line) => line.length > 100)).toEqual([]);
