@@ -3,9 +3,15 @@
 export const IS_EDITED = `
 def is_edited(olds: dict[str, Any], news: dict[str, Any], name: str) -> bool:
     """Check that an input would force replacement even if the service had not changed it."""
-    names = {"_inputKeys": {name: True}} if "_inputKeys" in olds else {}
-    entries = [entry for entry in earlier_values(olds) if entry[0] == name]
-    states = [{name: value for value in entry[1:]} | names for entry in entries]
+    old, new = inputs_in(olds, news), news  @!wrapper
+    old, new = unwrapped_sides(olds, news)  @wrapper
+    values = [member(entry, 1) for entry in earlier_values(olds) if entry[0] == name]
+    states = []
+    for value in values:
+        adopted = with_adopted(value, member(old, name), member(new, name))
+        state = {} if adopted is MISSING else {name: adopted}
+        names = {{writeOnly:names_in(state, state, rules())}}{{!writeOnly:{name: True}}}
+        states.append({**state, "_inputKeys": names} if "_inputKeys" in olds else state)
     # If the state does not name the inputs inside a value, the service may have added a key there.  @reshapes
     if "_inputKeys" in olds:  @reshapes
         states.append({**olds, "_inputKeys": without_whole_values(olds["_inputKeys"])})  @reshapes
@@ -35,6 +41,13 @@ def earlier_values(olds: dict[str, Any]) -> list[Any]:
     """Return the names and values that a state remembers. Pulumi passes them without the mark."""
     record = olds.get("_earlierValues", [])
     return record["value"] if isinstance(record, dict) else record`,
+  `
+def with_adopted(earlier: Any, old: Any, new: Any) -> Any:
+    """Update an earlier value with the members in which the inputs now agree with the state."""
+    sides = (earlier, old, new)
+    if not all(isinstance(side, dict) for side in sides):
+        return new if is_same(old, new) else earlier
+    return object_of(earlier | new, lambda key: with_adopted(*(member(one, key) for one in sides)))`,
   `
 def without_whole_values(names: Any) -> Any:
     """Change _inputKeys so that only the present inputs count in a value that it names whole."""

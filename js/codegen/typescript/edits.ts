@@ -13,9 +13,14 @@
 export const IS_EDITED = `
 /** Check that an input would force replacement even if the service had not changed it. */
 export function isEdited(olds: object, news: object, name: string): boolean {
-  const names = hasInputKeys(olds) ? { _inputKeys: { [name]: true } } : {};
+  const [old, now] = [inputsIn(olds, news), news];  @!wrapper
+  const [old, now] = unwrappedSides(olds, news);  @wrapper
   const entries = earlierValues(olds).filter(([key]) => key === name);
-  const states: object[] = entries.map(([, value]) => ({ [name]: value, ...names }));
+  const states: object[] = entries.map(([, value]) => {
+    const state = { [name]: withAdopted(value, member(old, name), member(now, name)) };
+    const names = {{writeOnly:namesIn(state, state, rules())}}{{!writeOnly:{ [name]: true }}};
+    return hasInputKeys(olds) ? { ...state, _inputKeys: names } : state;
+  });
   // If the state does not name the inputs inside a value, the service may have added a key there.  @reshapes
   states.push({ ...olds, _inputKeys: withoutWholeValues(member(olds, "_inputKeys")) });  @reshapes
   return states.every((state) => replacing(comparable(state), comparable(news)).includes(name));
@@ -52,6 +57,15 @@ function canReplace(rule: Rule | undefined): boolean {
 function earlierValues(olds: object): Earlier[] {
   const record = member(olds, "_earlierValues");
   return (member(record, "value") ?? record ?? []) as Earlier[];
+}`,
+  `
+/** Update an earlier value with the members in which the inputs now agree with the state. */
+function withAdopted(earlier: unknown, old: unknown, now: unknown): unknown {
+  if (isSame(old, now)) return now;
+  if (!isObject(earlier) || !isObject(old) || !isObject(now)) return earlier;
+
+  const inner = (key: Key) => withAdopted(member(earlier, key), member(old, key), member(now, key));
+  return objectOf(Object.keys({ ...earlier, ...now }), inner);
 }`,
   `
 /** Change _inputKeys so that only the present inputs count in a value that it names whole. */

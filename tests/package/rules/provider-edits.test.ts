@@ -28,6 +28,10 @@ interface Case {
 const echoed = (inputs: Props) => applied(inputs, inputs);
 
 const REWRITTEN = applied({ name: "Example.com" }, { name: "example.com." });
+const REWRITTEN_SPEC = applied(
+  { spec: { name: "A", zone: "EU" } },
+  { spec: { name: "a", zone: "eu", tier: "basic" } },
+);
 const GROWN = reread(reread(echoed({ size: 3 }), { size: 12 }), { size: 20 });
 const [SENT, RETURNED] = [{ kind: "ssd" }, { kind: "ssd", serial: "s-9" }];
 const ORDERS = echoed({ name: "orders", zone: "a" });
@@ -48,6 +52,26 @@ const CASES: Case[] = [
       [REWRITTEN, {}, "create first"],
       [REWRITTEN, { name: "Example.com", zone: "b" }, "create first"],
       [reread(echoed({ zone: "a" }), {}), { zone: "a" }, "update"],
+    ],
+  },
+  {
+    name: "adopting one of several rewritten members updates",
+    rules: { spec: "immutable" },
+    previews: [
+      [REWRITTEN_SPEC, { spec: { name: "a", zone: "EU" } }, "update"],
+      [REWRITTEN_SPEC, { spec: { name: "A", zone: "EU", tier: "basic" } }, "update"],
+      [REWRITTEN_SPEC, { spec: { name: "a", zone: "eu" } }, "same"],
+      [REWRITTEN_SPEC, { spec: { name: "a", zone: "US" } }, "create first"],
+      [REWRITTEN_SPEC, { spec: { name: "A", zone: "EU", tier: "gold" } }, "create first"],
+      [REWRITTEN_SPEC, { spec: { name: "a" } }, "create first"],
+    ],
+  },
+  {
+    name: "adding a write-only value beside a rewritten one replaces",
+    rules: { "spec.seed": ["write-only", "immutable"], "spec.name": "immutable" },
+    previews: [
+      [REWRITTEN_SPEC, { spec: { name: "A", zone: "EU" } }, "update"],
+      [REWRITTEN_SPEC, { spec: { name: "A", zone: "EU", seed: "s" } }, "create first"],
     ],
   },
   {
@@ -294,7 +318,8 @@ describe.each(PROVIDER_LANGUAGES)("in $language", ({ generate, preview }) => {
     const secret = { "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270" };
     const value = [3, 12].map((size) => ["size", size]);
 
-    const { state, inputsIn } = results[1]?.[0] ?? {};
+    const index = CASES.findIndex(({ previews }) => previews[0]?.[0] === GROWN);
+    const { state, inputsIn } = results[index]?.[0] ?? {};
     expect(state).toEqual({ size: 20, _inputKeys: { size: true }, _earlierValues: { ...secret, value } });
     expect(inputsIn).toEqual({ size: 20 });
   });
