@@ -100,6 +100,14 @@ const CASES: Case[] = [
     ],
   },
   {
+    name: "a write-only input that a handwritten state lacks updates",
+    rules: { seed: ["write-only", "immutable"] },
+    previews: [
+      [stored({}), { seed: "s" }, "update"],
+      [stored({ seed: "s" }), { seed: "s" }, "same"],
+    ],
+  },
+  {
     name: "a key that the service adds under one-or-many is no change",
     rules: { disk: ["one-or-many", "immutable"] },
     previews: [SENT, [SENT]].flatMap((disk) =>
