@@ -14,7 +14,7 @@ use super::attributes::{BlockSettings, ResourceSettings, Setting};
 use crate::providers::quirks::matches_glob;
 use json_diff::diff::Side;
 
-/// What a setting of a rule says.
+/// The meaning of a setting in a rule.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Role {
     Id,
@@ -38,7 +38,7 @@ enum Role {
 const ROLES: [(&str, Role); 10] = [
     ("id name", Role::Id),
     ("status enabled", Role::Switch),
-    ("*deletemarker condition*.send* condition*.noage", Role::Irrelevant),
+    ("*deletemarker condition*.send* condition*.noage *.defaults", Role::Irrelevant),
     ("*tags.*", Role::Filter),
     (
         "expiration* action actions action*.type *baseblob *baseblob.delete* deleteobjectstransition \
@@ -99,6 +99,7 @@ impl ExpiryTerm {
     }
 }
 
+#[derive(PartialEq, Eq)]
 pub struct LifecycleRule {
     terms: Vec<ExpiryTerm>,
     /// Set if text may hide some of its settings. Only the rule at this position on the other side shares them.

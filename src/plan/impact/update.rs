@@ -95,7 +95,9 @@ fn object_expiry_stake(
     let [old, new] = changed_rules(settings, &update.property);
     let expiry = earlier_expiry(&old, &new)?;
 
-    let is_unchanged = expiry.is_undetermined() && settings.is_stated_unchanged(&update.property);
+    // A masked filter is never known to equal another, so rely on the plan's list of changed attributes.
+    let may_be_equal = old == new || expiry.is_undetermined();
+    let is_unchanged = may_be_equal && settings.is_stated_unchanged(&update.property);
     if is_unchanged || settings.is_left_to_cloud_control(&update.property) {
         return None;
     }

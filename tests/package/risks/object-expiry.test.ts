@@ -266,6 +266,27 @@ describe("Pulumi", () => {
     expect([losesData(update(90, 30)), losesData(update(30, 90))]).toEqual([true, false]);
   });
 
+  const bucketUpdate = (old: object, now: object, changed: string) => {
+    const type = "aws:s3/bucket:Bucket";
+    const urn = `urn:pulumi:dev::shop::${type}::a`;
+    const state = (rule: object) => ({ urn, type, custom: true, inputs: { lifecycleRules: [rule] } });
+    const step = { op: "update", urn, oldState: state(old), newState: state(now), diffReasons: [changed] };
+    return review(JSON.stringify({ steps: [step] }));
+  };
+
+  test.each([
+    ["tags", false],
+    ["lifecycleRules", true],
+  ])("a secret prefix, if the preview lists %s as changed", (changed, isLoss) => {
+    const rule = { enabled: true, prefix: "[secret]", expiration: { days: 30 } };
+    expect(losesData(bucketUpdate(rule, rule, changed))).toBe(isLoss);
+  });
+
+  test("the bridge's list of defaults is no setting", () => {
+    const markers = { expiration: { expiredObjectDeleteMarker: true, __defaults: ["days"] } };
+    expect(losesData(bucketUpdate({}, markers, "lifecycleRules"))).toBe(false);
+  });
+
   const POLICY = " +  aws:s3:BucketLifecycleConfiguration logs create";
   test.each([
     [[" ~  aws:s3:Bucket logs update [diff: ~lifecycleRules]"], "~ 1 to update", "failed"],
