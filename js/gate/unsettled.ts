@@ -1,4 +1,4 @@
-// Stops a gate on replacements from passing beneath a printed replacement, or beneath UPDATE OR REPLACE.
+// Stops a gate that a replacement would fail from passing beneath a printed replacement, or beneath UPDATE OR REPLACE.
 //
 // | The report prints | The gate still passes if |
 // |---|---|
@@ -12,7 +12,6 @@ import { hasReason, lacksSchema } from "../model/conclusion.js";
 import type { GateReason } from "../model/gate.js";
 import type { Comparison, Report, Resource } from "../model/report.js";
 import { isPlan } from "../model/resources.js";
-import { aboutData, aboutReplacements } from "./conditions.js";
 import { type GateRequest, isAssumedUpdate, reason } from "./obstacles.js";
 
 /** `unapproved` are the resources in the gate's scope that no allow entry covers. Without rules, `unknownCosts` applies. */
@@ -21,7 +20,7 @@ export function unsettledReplacement(
   unapproved: readonly Resource[],
   { failOn, name }: GateRequest,
 ): GateReason[] {
-  const condition = aboutReplacements(failOn) ?? aboutData(failOn);
+  const condition = failOn.find((each) => each !== "delete" && each !== "update");
   if (condition === undefined || !hasRules(report)) return [];
 
   const cause = isPlan(report) ? doubtOfEntries(report, unapproved) : doubtOfPair(report);
@@ -50,7 +49,7 @@ function doubtOfPair(report: Comparison): string | undefined {
       return "the type that the keys fit makes a replacement likely. State the type, or mark the key `mutable`.";
     if (action === "replace") return "the provider's response contradicts a rule that forces replacement.";
     return isToolKnown
-      ? "only your rules avoid the replacement, and the tool does not read them."
+      ? "only your rules avoid the replacement, and the tool does not read them. Keep the old value."
       : undefined;
   }
 

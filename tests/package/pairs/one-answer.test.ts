@@ -9,8 +9,10 @@ import { withInference } from "#package/facts/fitting-types.js";
 import { readReport } from "#package/saved/index.js";
 import { seeded } from "../../support/seeded.js";
 
-const resultOf = (report: Parameters<typeof gate>[0], condition: "replace" | "data-loss" = "replace") =>
-  gate(report, { failOn: [condition] }).result;
+const resultOf = (
+  report: Parameters<typeof gate>[0],
+  condition: "replace" | "data-loss" | "any" = "replace",
+) => gate(report, { failOn: [condition] }).result;
 
 describe("with a known type, a normalizer does not change the verdict as written", () => {
   test.each(["boolean", "string", "trim"])("%s", (keyword) => {
@@ -25,7 +27,7 @@ describe("with a known type, a normalizer does not change the verdict as written
     const options = { type: "aws_sqs_queue", facts, rules: { "*": { name: "case-insensitive" } } };
     const report = compare({ name: "Mail" }, { name: "mail" }, options);
     expect(report.verdict).toMatchObject({ action: "replace", atLeast: "no-op", replaces: ["name"] });
-    expect(resultOf(report)).toBe("undecided");
+    expect([resultOf(report), resultOf(report, "any")]).toEqual(["undecided", "undecided"]);
   });
 });
 
@@ -149,7 +151,7 @@ test("on seeded edits, neither `verdict` nor the gate is calmer than the text", 
     if (printed === "other" || isEqualByRules) continue;
 
     const mayAssume = printed === "UPDATE OR REPLACE" && Object.keys(rules).length === 0;
-    if (!mayAssume) expect(resultOf(report), label).not.toBe("passed");
+    if (!mayAssume) expect([resultOf(report), resultOf(report, "any")], label).not.toContain("passed");
     if (printed !== "UPDATE OR REPLACE") expect(verdict.action, label).toBe("replace");
     if (printed !== "REPLACE" && tool.facts) expect(verdict.certainty, label).toBe("possible");
   }
