@@ -1,5 +1,7 @@
 // Tells a misspelled key of an allow file from an annotation, such as `ticket`. Ignoring a misspelled key would widen the approval.
 
+import { isWithinOneEdit } from "../text/spelling.js";
+
 /** Other names for each field, as they look after `normalize`. */
 const SYNONYMS = {
   stack:
@@ -35,13 +37,4 @@ export function intendedField(key: string, entryKeys: readonly string[]): AllowF
     fields.find((field) => forms.some((form) => isWithinOneEdit(form, field))) ??
     fields.find((field) => isOpen(field) && SYNONYMS[field].test(word))
   );
-}
-
-/** An edit is an insertion, a deletion, a substitution or a swap of two neighbors. */
-function isWithinOneEdit(a: string, b: string): boolean {
-  let common = 0;
-  while (common < a.length && a[common] === b[common]) common += 1;
-  const [x, y] = [a.slice(common), b.slice(common)];
-  const swapped = x.charAt(1) + x.charAt(0) + x.slice(2);
-  return x.slice(1) === y || x === y.slice(1) || x.slice(1) === y.slice(1) || swapped === y;
 }

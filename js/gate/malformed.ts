@@ -1,10 +1,14 @@
 // Finds mistakes in the patterns of `only`. A pattern that can never match would switch the gate off.
 
-import { redacted } from "../bridge/source.js";
-import type { Report } from "../model/report.js";
+import { realAddresses, redacted } from "../bridge/source.js";
+import type { GateReason } from "../model/gate.js";
+import type { Report, Resource } from "../model/report.js";
 import { isPlan } from "../model/resources.js";
-import type { GateRequest } from "./obstacles.js";
-import { isUsedByOnly, wholeText } from "./patterns.js";
+import { INSTANCE_KEY } from "../text/names.js";
+import { isWithinOneEdit } from "../text/spelling.js";
+import { WITH_ALL_RESOURCES } from "../tools/index.js";
+import { type GateRequest, reason } from "./obstacles.js";
+import { isUsedByOnly, type ResourceTest, wholeText } from "./patterns.js";
 
 /** An instance key. A wildcard can stand for its start or its end. */
 const KEYS = [
@@ -45,4 +49,41 @@ function matchesStack(pattern: string, report: Report): boolean {
   const stacks = report.stacks.map(({ name }) => name).filter(Boolean);
   const qualified = report.resources.flatMap(({ qualifiedAddress }) => qualifiedAddress ?? []);
   return [...stacks, ...stacks.map((stack) => `${stack}/`), ...qualified].some((text) => whole.test(text));
+}
+
+/**
+ * Reports a pattern that names no resource of a whole plan, but nearly names one that `wouldFail`. Any other unmatched pattern passes:
+ * stacks can share a workflow, and most formats omit the unchanged resources that it may name.
+ */
+export function misspelledPattern(
+  report: Report,
+  { only = [], name }: GateRequest,
+  wouldFail: ResourceTest,
+): GateReason[] {
+  if (!isPlan(report) || !WITH_ALL_RESOURCES.includes(report.format)) return [];
+  if (!report.stacks.every(({ complete }) => complete)) return [];
+
+  for (const pattern of only.filter((each) => !isUsedByOnly(each, report))) {
+    const [intended] = report.resources
+      .filter(wouldFail)
+      .flatMap((each) => similarNames(pattern, each, report));
+    if (intended === undefined) continue;
+
+    const problem = `${name("only", redacted(pattern, report))} matches no resource.`;
+    const advice = `Did you mean ${redacted(intended, report)}? If not, exempt its changes with ${name("except")}.`;
+    return [reason("unsupported", `${problem} ${advice}`)];
+  }
+  return [];
+}
+
+/** The type, modules or address of a resource that are one edit away from a pattern, apart from instance keys and a final wildcard. */
+function similarNames(pattern: string, resource: Resource, report: Report): string[] {
+  const written = pattern.replace(INSTANCE_KEY, "").replace(/\.?\*$/, "");
+  const parts = realAddresses(resource, report).address.replace(INSTANCE_KEY, "").split(".");
+  const prefixes = parts.map((_, index) => parts.slice(0, index + 1).join("."));
+
+  // Substituting a letter of a type often gives another one, as in `aws_ecs_cluster` and `aws_eks_cluster`.
+  return [resource.type, ...prefixes].filter(
+    (each) => each !== written && isWithinOneEdit(written, each, { substitution: each !== resource.type }),
+  );
 }

@@ -58,6 +58,9 @@ export const WITHOUT_VALUES: readonly Format[] = ["terraform-stream"];
 /** The formats that can list the changed keys of a resource without their values. */
 export const WITH_KEY_LISTS: readonly Format[] = ["pulumi-text"];
 
+/** The formats that list every resource, changed or not. */
+export const WITH_ALL_RESOURCES: readonly Format[] = ["terraform-plan", "cloudformation-templates"];
+
 /** The formats in which users paste an update that returns after each apply. */
 export const WITH_RECURRING_UPDATES: readonly Format[] = ["terraform-text"];
 

@@ -506,8 +506,8 @@ describe("--fail-on", () => {
     [["*.main"], 1],
     [["other", "db.m*n"], 1],
     [["db.changed"], 0],
-    [["d"], 0],
-    [["db.ma.n"], 0],
+    [["d"], 2],
+    [["db.m..n"], 0],
   ])("--only %j exits with %d", (patterns, code) => {
     const only = patterns.flatMap((pattern) => ["--only", pattern]);
     expect(run(["plan.json", "--fail-on", "replace", ...only]).code).toBe(code);

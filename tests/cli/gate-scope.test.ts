@@ -23,7 +23,7 @@ test.each([
   ['module.app.module.db.t_db.main["x"]', 1],
   ['module.app["us"]', 0],
   ['module.app.module.db.t_db.main["y"]', 0],
-  ["module.ap", 0],
+  ["module.a", 0],
   ["t_db.main", 0],
 ])("--only %s exits with %d for a resource in two modules", (pattern, expected) => {
   expect(status(rebuilt(NESTED), "--only", pattern)).toBe(expected);
@@ -32,7 +32,7 @@ test.each([
 test.each([
   ["--only", "t_db.*", 1],
   ["--only", "t_d*.*", 1],
-  ["--only", "t_d.*", 0],
+  ["--only", "t_.*", 0],
   ["--only", "main.*", 0],
   ["--except", "t_db.*", 1],
 ])("%s %s exits with %d for a t_db in a module", (option, pattern, expected) => {
@@ -48,6 +48,49 @@ test.each([
   [["--except", "t_db"], 0],
 ])("%j exits with %d for an object that moves and is replaced", (args, expected) => {
   expect(status(rebuilt("t_db.new", "t_db.old"), ...args)).toBe(expected);
+});
+
+describe("an --only that nearly names a failing resource", () => {
+  const failing = { ...rebuilt(NESTED), resource: { type: '"t_db"' } };
+  const exitOf = (plan: string, pattern: string, ...args: string[]) =>
+    run(plan, ["--fail-on", "destroy", "--only", pattern, ...args]).status;
+
+  test.each([
+    ["module.ap", 2],
+    ["module.apo.*", 2],
+    ['modules.app["eu.1"]', 2],
+    ["module.app.module.db.t_db.mian", 2],
+    ["t_dbs", 2],
+    ["t_bd.*", 2],
+    ["t_lb", 0],
+    ["module.web", 0],
+  ])("%s exits with %d", (pattern, expected) => expect(exitOf(planOf([failing]), pattern)).toBe(expected));
+
+  test("names the correction, and the exemption that passes", () => {
+    const { stderr } = run(planOf([failing]), ["--fail-on", "destroy", "--only", "module.ap"]);
+    expect(stderr).toMatch(/Did you mean module\.app\?.* --except/);
+    expect(exitOf(planOf([failing]), "module.ap", "--except", "module.app[*].*")).toBe(0);
+  });
+
+  test("passes if it names an unchanged resource", () => {
+    const unchanged = { address: "module.api.t_db.main", actions: ["no-op"], before: "{}", after: "{}" };
+    expect(exitOf(planOf([failing, unchanged]), "module.api")).toBe(0);
+  });
+
+  test("passes if the input may omit the resource that it names", () => {
+    const text = [
+      "Terraform will perform the following actions:",
+      "  # module.app.t_db.main will be destroyed",
+      '  - resource "t_db" "main" {}',
+      "Plan: 0 to add, 0 to change, 1 to destroy.",
+    ].join("\n");
+    const targeted = planOf([failing]).replace("{", '{"complete": false, ');
+    expect([text, targeted].map((plan) => exitOf(plan, "module.api"))).toEqual([0, 0]);
+  });
+
+  test("passes if that resource would not fail", () => {
+    expect(exitOf(planOf([updated(NESTED, '{"a": 1}', '{"a": 2}')]), "module.ap")).toBe(0);
+  });
 });
 
 describe("--except", () => {
