@@ -153,6 +153,12 @@ const PINNED = `${MEMBERS["an unused password"]}${database("logs", "var.key")}`;
 /** @type {(edited: string) => string} The service `edited` gets another engine, which replaces its database. */
 const withEngine = (edited) => `${password("db")}resource "terraform_data" "database" {
   triggers_replace = { name = var.name, engine = var.name == "${edited}" ? "mysql" : "postgres" }\n}\n`;
+/** Only one service has a replica, so it is deleted from one instance and created in another. */
+const REPLICATED = `${MEMBERS["a used password"]}${database("replica", 'format("replica-%s", var.name)', 'count = var.name == "catalog" ? 1 : 0')}`;
+/** @type {(owner: string) => string} The module of the service `owner` has the shared queue. */
+const withQueue = (owner) =>
+  MEMBERS["a used password"] +
+  database("queue", "each.key", `for_each = toset(var.name == "${owner}" ? ["invoices"] : [])`);
 const ROTATED = MEMBERS["a used password"];
 
 /** @type {Scenario[]} */
@@ -188,6 +194,36 @@ export const SCENARIOS = [
     before: counted(MEMBERS["a used password"], SERVICES),
     after: counted(MEMBERS["a used password"], ["billing", "search"]),
     destroys: 4,
+  },
+  {
+    name: "a removal, with a member that only one service has",
+    before: counted(REPLICATED, SERVICES),
+    after: counted(REPLICATED, SHORTER),
+    destroys: 2,
+  },
+  {
+    name: "an insertion, with a member that only one service has",
+    before: counted(REPLICATED, SHORTER),
+    after: counted(REPLICATED, SERVICES),
+    destroys: 0,
+  },
+  {
+    name: "a member that moves between two services",
+    before: keyed(withQueue("auth"), TWO, NAME),
+    after: keyed(withQueue("billing"), TWO, NAME),
+    destroys: 0,
+  },
+  {
+    name: "a member that moves to a new service",
+    before: keyed(withQueue("auth"), ["auth"], NAME),
+    after: keyed(withQueue("billing"), TWO, NAME),
+    destroys: 0,
+  },
+  {
+    name: "a member that moves out of a removed service",
+    before: keyed(withQueue("auth"), TWO, NAME),
+    after: keyed(withQueue("billing"), ["billing"], NAME),
+    destroys: 2,
   },
   {
     name: "a rotation by key",

@@ -12,6 +12,8 @@
 //! move the whole instance, and all members are compared with their slots there. If none conflicts, they all follow. If one does, as
 //! a bucket that is named after the index would, the proposing pairs are dropped.
 //!
+//! A resource that is deleted from one instance and created in another keeps its own move, unless the whole instance moves.
+//!
 //! An unchanged member moves with its instance, but gets no pair, so it is never counted as saved.
 
 use super::blocks::{Blocks, is_in, without_last_key};
@@ -32,6 +34,9 @@ use std::collections::BTreeSet;
 
 /// The most values of an instance that are searched for in each difference.
 const MAX_COMPUTED_VALUES: usize = 200;
+
+/// An instance whose members go to more instances is split. Comparing it with each would take quadratic time.
+const MAX_TARGETS: usize = 4;
 
 /// The move of a whole module instance to another index.
 #[derive(Clone)]
@@ -207,22 +212,31 @@ impl<'o> InstanceMatcher<'_, 'o> {
             .is_some_and(|matched| matched.change == slot.index && matched.grade == Grade::Certain)
     }
 
-    /// The proposed moves that no member conflicts with, and the proposers whose instance has none.
+    /// The proposed moves that no member conflicts with, and the proposers whose instance has none. If a resource leaves or
+    /// joins an instance that stays, it moves alone, so no other member can conflict.
     fn agreements(&self, proposers: &[ChangeId]) -> (Vec<Agreement<'o>>, Vec<ChangeId>) {
-        let (mut tried, mut unplaced) = (BTreeSet::new(), Index::default());
+        let (mut targets, mut unplaced) = (Index::<String>::default(), Index::default());
         let mut agreements = Vec::new();
         for index in proposers.iter().copied() {
             let Some((object, slot)) = self.ends(index) else { continue };
             let Some(addresses) = instance_move(object, slot) else { continue };
             add(&mut unplaced, addresses.from.clone(), index);
-            if !tried.insert(format!("{}\n{}", addresses.from, addresses.to)) {
+
+            let is_shift = is_shift(object, slot);
+            let tried = targets.entry(addresses.from.clone()).or_default();
+            if tried.contains(&addresses.to) {
                 continue;
             }
+            if tried.len() == MAX_TARGETS {
+                return (Vec::new(), if is_shift { proposers.to_vec() } else { Vec::new() });
+            }
+            tried.push(addresses.to.clone());
 
-            let members = self.members(object, &addresses);
-            let is_shift = is_shift(object, slot);
-            if !members.iter().any(|member| self.conflicts(member, &addresses, is_shift)) {
-                agreements.push(Agreement { addresses, members });
+            let proposal = Agreement { members: self.members(object, &addresses), addresses };
+            let conflicts = |member| self.conflicts(member, &proposal.addresses, is_shift);
+            let moves_alone = || !is_shift && !self.is_new_key(&proposal);
+            if !proposal.members.iter().any(conflicts) || moves_alone() {
+                agreements.push(proposal);
             }
         }
 

@@ -107,6 +107,8 @@ impl Decider<'_> {
         let is_removed = matches!(self.objects.action(object), Some(Action::Delete | Action::Forget));
         match ATTRIBUTES.successor(&old.r#type, &new.r#type) {
             Some(successor) if successor.moved_since.is_empty() => MoveKind::Adopt,
+            // A member that only some instances have is deleted and created, but shifts with its instance.
+            _ if self.shifted[object].is_some() => MoveKind::Shift,
             _ if is_removed && self.objects.action(slot) == Some(Action::Create) => MoveKind::Rename,
             _ => MoveKind::Shift,
         }
