@@ -46,6 +46,19 @@ describe.each(Object.entries(planFormats("update")).filter(([format]) => format 
   },
 );
 
+test("a diff that is cut does not hide the changes after it", () => {
+  const cut = ofFile("main.tf", `@@ -1,30 +1,27 @@\n${BLOCK}`);
+  const changes = `  # aws_s3_bucket.logs will be destroyed
+  - resource "aws_s3_bucket" "logs" {
+      - bucket = "logs" -> null
+    }
+
+Plan: 0 to add, 0 to change, 1 to destroy.
+`;
+  const report = review(`${cut}\n${changes}`);
+  expect(report.resources.map(({ address }) => address)).toEqual(["aws_s3_bucket.logs"]);
+});
+
 test("a helm diff inside a value of the plan passes", () => {
   const plan = `Terraform will perform the following actions:
 

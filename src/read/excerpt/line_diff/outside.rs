@@ -63,7 +63,9 @@ pub struct FileHunks {
 impl FileHunks {
     /// Whether the next line of the log is the content of a file.
     pub fn contains(&mut self, line: &str) -> bool {
-        if self.hunk.as_mut().is_some_and(|hunk| hunk.take(line)) {
+        // If a hunk is cut, as by `head`, its counts would include the plan after it.
+        let is_resource_header = line.starts_with("  # ") && line.contains(" be ");
+        if !is_resource_header && self.hunk.as_mut().is_some_and(|hunk| hunk.take(line)) {
             return true;
         }
 
