@@ -172,6 +172,7 @@ describe("a previewed deletion", () => {
     ["an update that counts more than it shows", up([], "~ 1 updated\n    - 1 deleted"), ["a", "b"]],
     ["--target", `$ pulumi up --target api\n${up([])}`, ["a", "b"]],
     ["-t", `$ pulumi up -t api\n${up([])}`, ["a", "b"]],
+    ["-t=", `$ pulumi up -t=api\n${up([])}`, ["a", "b"]],
     ["--exclude", `$ pulumi up --exclude a\n${up([])}`, ["a", "b"]],
   ])("after %s", (_, update, names) => expect(deleted(previewed + update)).toEqual(names));
 

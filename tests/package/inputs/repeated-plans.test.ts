@@ -64,6 +64,19 @@ describe("Terraform", () => {
     ["two plans without changes", [NO_CHANGES, NO_CHANGES], "plan-1 plan-2"],
   ])("%s", (_, parts, stacks) => expect(stacksOf(...parts)).toBe(stacks));
 
+  test.each([
+    "$ (cd NAME; terraform COMMAND)",
+    "$ terraform COMMAND --var-file=NAME.tfvars",
+    "$ terraform workspace select -or-create NAME",
+    "$ AWS_PROFILE=NAME terraform COMMAND",
+    "$ terragrunt COMMAND --working-dir NAME",
+    "make[1]: Entering directory '/NAME'",
+  ])("%s sets a stack apart", (line) => {
+    const echo = (name: string, command: string) => line.replace("NAME", name).replace("COMMAND", command);
+    const withApplyIn = (name: string) => stacksOf(echo("a", "plan"), PLAN, echo(name, "apply"), APPLY);
+    expect([withApplyIn("a"), withApplyIn("b")]).toEqual(["default", "plan-1* plan-2*"]);
+  });
+
   const approval = { address: ADDRESS, action: "delete", reason: "test", until: "2999-01-01" } as const;
   const resultOf = (text: string, ...stacks: (string | undefined)[]) =>
     gate(review(text), { failOn: ["destroy"], allow: stacks.map((stack) => ({ ...approval, stack })) })

@@ -12,9 +12,9 @@ use super::text_plan::TextPlan;
 use indexmap::IndexMap;
 use json_diff::diagnostic::Code;
 
-/// What a log shows about one run.
+/// The evidence in a log that two runs belong to one stack.
 pub struct RunIdentity {
-    /// Whatever sets its stack apart from others, such as its name and the IDs of the refreshed objects.
+    /// The identifiers of its stack, such as its name and the IDs of the refreshed objects.
     pub stack: Vec<String>,
     /// The steps that its preview printed, if the plan's changes also have those of the update.
     pub previewed: Option<String>,

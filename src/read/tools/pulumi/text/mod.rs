@@ -109,6 +109,7 @@ pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
             unknown_settings::add_unchecked(plan, run);
         }
 
+        let may_be_targeted = stream_runs.len() > 1 && update::may_be_targeted(&stream.lines);
         let mut remaining = stream_runs.iter().peekable();
         while let Some(run) = remaining.next() {
             // A command that fails before its banner prints only the error. Report that, and add no stack.
@@ -123,13 +124,13 @@ pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
             if stream_runs.len() > 1 || streams.len() > 1 {
                 identities.push(identity(run, applied, stream));
             }
-            read_run(plan, run, applied, stream);
+            read_run(plan, run, applied, stream.name.as_deref(), may_be_targeted);
         }
     }
 
     repeats::resolve(plan, &identities);
     if plan.stacks.is_empty() {
-        read_run(plan, &TextRun::default(), None, &LogStream { name: None, lines: Vec::new() });
+        read_run(plan, &TextRun::default(), None, None, false);
     } else {
         plan.is_past = !has_preview;
     }
@@ -155,7 +156,13 @@ fn identity(run: &TextRun, applied: Option<&TextRun>, stream: &LogStream) -> Run
 }
 
 /// `applied` is the update that follows a preview.
-fn read_run<'t>(plan: &mut TextPlan, run: &TextRun<'t>, applied: Option<&TextRun<'t>>, stream: &LogStream) {
+fn read_run<'t>(
+    plan: &mut TextPlan,
+    run: &TextRun<'t>,
+    applied: Option<&TextRun<'t>>,
+    stream_name: Option<&str>,
+    may_be_targeted: bool,
+) {
     let halves: Vec<&TextRun> = [run].into_iter().chain(applied).collect();
     let from_urn = run
         .blocks
@@ -163,12 +170,12 @@ fn read_run<'t>(plan: &mut TextPlan, run: &TextRun<'t>, applied: Option<&TextRun
         .find_map(|block| urn::fields(block.urn?))
         .map(|[stack, project, ..]| [project, stack].join("/"));
     let from_banner = halves.iter().find_map(|half| half.stack);
-    let stack = plan.add_stack(from_urn.as_deref().or(from_banner).or(stream.name.as_deref()), &PROFILE);
+    let stack = plan.add_stack(from_urn.as_deref().or(from_banner).or(stream_name), &PROFILE);
 
     let mut groups = group_steps(run);
     if let Some(applied) = applied {
         update::merge(&mut groups, group_steps(applied));
-        if is_complete_update(applied) && !update::may_be_targeted(&stream.lines) {
+        if !may_be_targeted && is_complete_update(applied) {
             update::drop_unperformed_deletions(&mut groups);
         }
     }

@@ -102,7 +102,7 @@ pub fn merge<'r, 't>(groups: &mut Vec<StepGroup<'r, 't>>, applied: Vec<StepGroup
 /// Whether a log shows a command that may have limited its update to some resources.
 pub fn may_be_targeted(lines: &[LogLine]) -> bool {
     lines.iter().any(|line| {
-        let has_short_option = line.text.contains(" -t ") && line.text.contains("pulumi ");
+        let has_short_option = line.text.contains(" -t") && line.text.contains("pulumi ");
         has_short_option || line.text.contains("--target") || line.text.contains("--exclude")
     })
 }

@@ -82,13 +82,16 @@ pub fn is_of_apply(line: &str) -> bool {
     STARTS.iter().any(|start| line.starts_with(start))
 }
 
-/// The directory, workspace and variable files that an echoed command selects, as `cd prod` or `terraform -chdir=prod plan` does.
+/// The directory, workspace, account and variable files that an echoed command selects, as `cd prod` or `terraform -chdir=prod plan` does.
 pub fn place(line: &str) -> Option<String> {
-    const OPTIONS: [&str; 4] = ["-chdir=", "-var-file=", "-state=", "TF_WORKSPACE="];
-    const BEFORE_PLACE: [&str; 5] = ["cd", "pushd", "select", "workspace", "-var-file"];
+    const OPTIONS: [&str; 6] =
+        ["chdir=", "var-file=", "state=", "working-dir=", "TF_WORKSPACE=", "AWS_PROFILE="];
+    const BEFORE_PLACE: [&str; 8] =
+        ["cd", "pushd", "directory", "select", "or-create", "workspace", "var-file", "working-dir"];
 
     let mut previous = "";
-    let places = line.split_ascii_whitespace().filter(|word| {
+    let words = line.split_ascii_whitespace().map(|word| word.trim_start_matches(['(', '-']));
+    let places = words.filter(|word| {
         let follows_command = BEFORE_PLACE.contains(&std::mem::replace(&mut previous, *word));
         follows_command || OPTIONS.iter().any(|option| word.starts_with(option))
     });
