@@ -63,6 +63,16 @@ test.each([
   "生产环境的订单数据库实例即将更新，请先检查所有相关的备份和监控告警配置。",
   "═".repeat(120),
   "本番環境のデータベースを更新する前にバックアップを取得してからレビューをお願いします",
+  "HEAD is now at 1a2b3c 修改生产环境订单数据库实例的备份保留时间和监控告警配置",
+  "แก้ไขการตั้งค่าฐานข้อมูลสำหรับระบบใหม่",
+  ...["—", "•", "⎯", "⣿", "🚀", "一"].map((mark) => mark.repeat(40)),
+  // Terraform's own ruled line, after a console has decoded it with a legacy code page.
+  ...["ΓöÇ", "â”€", "тФА", "鈹€", "\ufffd"].map((mark) => mark.repeat(77)),
 ])("the log line %j is no error", (line) => {
   expect(errorsOf(`${line}\n${PLAN}${line}\n`)).toEqual([]);
+});
+
+test("a value that is deeply indented with no-break spaces is read", () => {
+  const plan = planText("update", [`${" ".repeat(24)}~ name = "a" -> "b"`]);
+  expect(toText(review(plan.replaceAll(" ", "\u00a0")))).toBe(toText(review(plan)));
 });
