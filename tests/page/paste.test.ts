@@ -343,6 +343,14 @@ describe("one paste with both documents fills both editors", () => {
     expect(await texts()).toEqual([expect.stringContaining("zone"), expect.stringContaining("zone")]);
   });
 
+  test("an entry with a name and a type stays a plan, and warns of data loss", async () => {
+    const entry = { address: "orders", type: "aws_db_instance", old: { engine: "mysql" }, new: null };
+    const verdict = await shown.after(() => shown.paste(JSON.stringify(entry)));
+
+    expect(verdict).toMatchObject({ format: "pairs", summary: { happens: { delete: 1 } } });
+    expect(await shown.page.locator(".plan-summary h2").innerText()).toContain("Data loss: orders");
+  });
+
   test("each example of the manual", async () => {
     const manual = readdirSync("docs").filter((name) => name.endsWith(".md"));
     const blocks = manual.flatMap((name) =>
