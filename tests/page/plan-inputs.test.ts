@@ -305,6 +305,20 @@ test("a plan's totals are shown while it is still analyzed", async () => {
   expect([await own.totals(), await early.count()]).toEqual([TOTALS, 0]);
 });
 
+test("a canceled plan's totals are not shown while the next input is read", async () => {
+  const context = await site.context();
+  await context.addInitScript(holdAnalysis);
+  const next = await site.page(context);
+  const early = next.page.locator(".progress .early-totals");
+  await next.paste(terraformPlan());
+  await early.waitFor();
+  await next.page.getByRole("button", { name: "Cancel" }).click();
+
+  await next.stall("classify", () => next.paste('{"size": 1}'));
+  await next.page.locator(".progress").waitFor();
+  expect(await early.count()).toBe(0);
+});
+
 test("a replacement whose data is not copied is marked as a risk", async () => {
   const database = (engine: string) =>
     JSON.stringify({ engine, skip_final_snapshot: false, final_snapshot_identifier: "last" });
