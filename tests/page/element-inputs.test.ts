@@ -54,6 +54,13 @@ test.each([
   expect((await host.told()).at(-1)).toMatchObject({ summary: { verdicts: { [action]: 1 } } });
 });
 
+test("`options` takes a framework's reactive list", async () => {
+  const host = await showPair();
+  await run(host, 'host.options = { ignoreChanges: new Proxy(["size"], {}) }');
+  await expect.poll(async () => (await host.told()).length).toBe(2);
+  expect((await host.told<VerdictEvent>()).at(-1)?.verdict.replaces).toEqual([]);
+});
+
 test("a refused value shows its error in place of the verdict, until it is cleared", async () => {
   const host = await showPair();
   const refused = {

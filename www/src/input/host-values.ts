@@ -113,10 +113,11 @@ function readOptions(options: unknown, name: string, live: LiveValues): SharedOp
   checkObject(options, name);
   checkFields(options as object, SHARED_OPTIONS, "option");
 
-  const read = (option: string, value: unknown) =>
-    option in DOCUMENT_OPTIONS
-      ? editorText(value, encodedSide(value, option, live), option)
-      : structuredClone(value);
+  const read = (option: string, value: unknown) => {
+    if (option in DOCUMENT_OPTIONS) return editorText(value, encodedSide(value, option, live), option);
+    // A list may be a proxy, as in Vue, which cannot be sent to the worker.
+    return Array.isArray(value) ? [...value] : value;
+  };
   const given = Object.entries(options as object).filter(([, value]) => value !== undefined);
   return Object.fromEntries(given.map(([option, value]) => [option, read(option, value)]));
 }
