@@ -1,4 +1,4 @@
-// What the element tells its host about a result.
+// Builds the detail of the verdict event, and the frame's reply.
 
 import type { PlanVerdict, VerdictDetail } from "../public.js";
 import type { Result } from "../report/types.js";
