@@ -6,6 +6,7 @@
 //   { name: "example.com.", _earlierValues: secret([["name", "Example.com"]]) }
 //
 // A key replaces only if it would against the state and against each earlier value. Otherwise it updates.
+// A member of an object that the user set to the state's value is no edit, whatever its earlier value was.
 // An entry without a value stands for a missing key. A refresh appends, because Pulumi does not tell `read`
 // that the user adopted a value. An update starts afresh. A harmless change is remembered too: after a list
 // vanishes and returns with other elements, only the first value shows that the user edited nothing.
