@@ -12,7 +12,7 @@
 
 use super::credentials::{decoded, is_base64};
 use super::names::NameKind;
-use super::texts::SecretTexts;
+use super::texts::{SecretTexts, WHOLE};
 use json_diff::diff::GAP;
 use json_diff::json::NodeKind;
 use json_diff::kinds::ValueType;
@@ -104,11 +104,12 @@ impl EditedValues {
     }
 
     fn add_scalars(&mut self, edit: EditedScalar, secrets: &mut SecretTexts) {
-        if is_any_hash_of(&edit.old, &edit.new) || is_any_hash_of(&edit.new, &edit.old) {
-            secrets.add_guess(&edit.old, NameKind::Credential);
-            secrets.add_guess(&edit.new, NameKind::Credential);
-        } else {
+        if !is_any_hash_of(&edit.old, &edit.new) && !is_any_hash_of(&edit.new, &edit.old) {
             self.0.push(edit);
+        } else if edit.old.len().min(edit.new.len()) >= WHOLE {
+            // Record both or neither, distinctive or not. Beside a placeholder, a row no longer recognizes the hashed value.
+            secrets.add_spellings(edit.old.as_bytes(), false);
+            secrets.add_spellings(edit.new.as_bytes(), false);
         }
     }
 

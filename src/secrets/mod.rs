@@ -35,8 +35,8 @@ pub use credentials::{
 pub use guesses::GuessedSecrets;
 pub use masking::{Masking, holds_secret, shown_value, shown_values};
 pub use names::{
-    NameKind, is_name_of_value, is_secret_data, is_secret_name, is_value_of_secret, is_variable_value,
-    plain_attribute,
+    NameKind, generates_credential, is_name_of_value, is_secret_data, is_secret_name, is_value_of_secret,
+    is_variable_value, plain_attribute,
 };
 pub use pulumi_outputs::marked_outputs;
 pub(crate) use redact::redact_fields;

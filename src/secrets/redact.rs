@@ -1,7 +1,7 @@
 //! Redacts secrets in names, paths and messages. Values are redacted separately when they are read, because
 //! users can reveal them. The same pass removes the markers of hidden values, so that none leaves the core.
 
-use super::credentials::looks_generated;
+use super::credentials::MIN_DISTINCTIVE;
 use super::report_secrets::ReportSecrets;
 use super::texts::SecretTexts;
 use crate::model::is_marker;
@@ -43,9 +43,16 @@ pub struct Redaction {
 impl Redaction {
     /// The secrets to remove from a text. A verdict starts the search only for a name that looks like a copy of a credential.
     fn secrets_for(&self, text: &str) -> &SecretTexts {
-        let is_generated = || text.contains(|each: char| each.is_ascii_digit()) && looks_generated(text);
-        if self.is_verdict && !is_generated() { self.secrets.known() } else { self.secrets.all() }
+        if self.is_verdict && !may_be_password(text) { self.secrets.known() } else { self.secrets.all() }
     }
+}
+
+/// Recognizes `Winter2024x` and `Passw0rd!`, but neither `ipv6CidrBlock` nor `item_0042`.
+fn may_be_password(name: &str) -> bool {
+    let is_mixed =
+        |word: &str| word.len() >= MIN_DISTINCTIVE && word.bytes().filter(u8::is_ascii_digit).count() > 1;
+    name.contains(['!', '#', '%', '&', '+', '@', '^'])
+        || name.split(|each: char| !each.is_ascii_alphanumeric()).any(is_mixed)
 }
 
 impl<Content> Redacted<Content> {

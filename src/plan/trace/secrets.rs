@@ -4,7 +4,9 @@ use super::evaluate::named_secrets::name_kind;
 use crate::model::{ChangeValues, Plan, ResourceChange, StatedChange};
 use crate::providers::quirks::sensitive_attributes;
 use crate::resource::ReviewedResource;
-use crate::secrets::{GuessedSecrets, NameKind, SecretList, SecretTexts, plain_attribute, quoted_messages};
+use crate::secrets::{
+    GuessedSecrets, NameKind, SecretList, SecretTexts, generates_credential, plain_attribute, quoted_messages,
+};
 use json_diff::diagnostic::Span;
 use json_diff::json::{Document, Limits};
 use json_diff::path::Path;
@@ -48,6 +50,8 @@ impl<'p> PlanSecrets<'p> {
 
         if self.earlier.is_none() {
             self.guessed.add_sides([&documents.old, &documents.new], name_kind(change), &change.r#type);
+            self.search_generated(change, &documents.old);
+            self.search_generated(change, &documents.new);
             self.search_uncompared(change);
         }
     }
@@ -58,6 +62,7 @@ impl<'p> PlanSecrets<'p> {
         self.search_uncompared(change);
         let Some(document) = self.read(sides.new) else { return };
         self.guessed.add_document(&document, name_kind(change), &change.r#type);
+        self.search_generated(change, &document);
 
         let sensitive = sensitive_attributes(&change.r#type, &[&document]);
         if !sensitive.is_empty() {
@@ -96,6 +101,15 @@ impl<'p> PlanSecrets<'p> {
         }
         for message in quoted_messages(self.plan) {
             self.guessed.add_message(message);
+        }
+    }
+
+    /// Searches a generated value that only its resource's name reveals as a secret.
+    fn search_generated(&mut self, change: &ResourceChange, document: &Document) {
+        if generates_credential(&change.r#type, &change.address)
+            && let Some(result) = Cursor::root(document).get("result")
+        {
+            self.guessed.texts.add_credentials(document, result.location().1, NameKind::Credential);
         }
     }
 

@@ -12,7 +12,7 @@ pub const MIN_TOKEN: usize = 20;
 const MIN_PHRASE: usize = 24;
 
 /// A shorter credential may be a name, whatever it is made of.
-const MIN_DISTINCTIVE: usize = 8;
+pub const MIN_DISTINCTIVE: usize = 8;
 
 /// Whether a credential is unlikely to occur elsewhere as an ordinary name.
 pub fn is_distinctive(text: &str) -> bool {

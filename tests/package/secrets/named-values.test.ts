@@ -1,7 +1,9 @@
 // Secrets that a name outside the value gives away, and the credentials in a tool's messages.
 
+import { createHash } from "node:crypto";
 import { describe, expect, test } from "vitest";
-import { type Plan, review, toMarkdown, toText } from "whyreplace";
+import { compare, type Plan, review, reviewTemplates, toMarkdown, toText } from "whyreplace";
+import { schemas } from "whyreplace/cloudformation-schemas";
 
 const everything = (plan: Plan) => toText(plan, { verbose: true }) + toMarkdown(plan) + JSON.stringify(plan);
 const terraform = (members: object, rules?: object) =>
@@ -68,6 +70,108 @@ describe("a variable that is not distinctive", () => {
     const sources = [{ name: "var.db_password" }];
     expect(rotated("db_password", "app/").causes).toMatchObject([{ sources, old: null, new: null }]);
   });
+});
+
+describe("the copy of a value in an unchanged resource", () => {
+  const UUID = "7c9e6679-7425-40de-944b-e07fc1f90ae7";
+  function isPrinted(values: object, copy: string, address = "acme_job.nightly") {
+    const type = address.split(".")[0];
+    const holder = { address, type, change: { actions: ["no-op"], before: values, after: values } };
+    const change = { actions: ["update"], before: { note: "none" }, after: { note: `use ${copy} here` } };
+    const user = { address: "acme_item.main", type: "acme_item", change };
+    return everything(terraform({ resource_changes: [holder, user] })).includes(copy);
+  }
+
+  test.each([
+    ["service_account_email", "app@shop-prod.iam.gserviceaccount.com"],
+    ["member", "serviceAccount:app@shop-prod.iam.gserviceaccount.com"],
+    ["audience", "https://shop-4fj2k3l5ma-ew.a.run.app/jobs"],
+    ["account", "123456789012"],
+    ["project", "shop-prod-481516"],
+    ["tenant_id", UUID],
+    ["kmsKeyId", UUID],
+    ["owner", "Platform Team"],
+  ])("is printed for %s below a weak name", (name, value) => {
+    expect(isPrinted({ oidc_token: [{ [name]: value }] }, value)).toBe(true);
+  });
+
+  test.each([
+    ["payments", UUID],
+    ["session_id", UUID],
+    ["admin", "Admin123456"],
+    ["admin", "Admin@2024.x"],
+    ["login", "app:hunter2024@db.example.com"],
+    ["hook", "https://example.com/9f3c1ab47de05562"],
+    ["hook", "https://9f3c1ab47de055629f3c.example.com"],
+  ])("is hidden for %s = %s below a weak name", (name, value) => {
+    expect(isPrinted({ credentials: { [name]: value } }, value)).toBe(false);
+  });
+
+  test.each([
+    ["DB_SECRET", "shop/prod/db-v2", true],
+    ["kubeconfig", "~/.kube/config", true],
+    ["creation_token", "shop-prod-eu1", true],
+    ["secretKey", "DATABASE_URL", true],
+    ["password", "OTTER_RIVER", false],
+    ["password", "scott/tiger1", false],
+    ["password", "a/b/Winter2024x", false],
+  ])("under %s, %s is printed: %s", (name, value, expected) => {
+    expect(isPrinted({ [name]: value }, value)).toBe(expected);
+  });
+
+  test("is hidden for a random string with a secret's name", () => {
+    const values = { result: "k4VqxZrwLw" };
+    expect(isPrinted(values, values.result, "random_string.db_password[0]")).toBe(false);
+    expect(isPrinted(values, values.result, "random_string.secret_suffix")).toBe(true);
+  });
+
+  test("is printed for the first line of a secret script", () => {
+    expect(isPrinted({ secret: "#!/bin/bash\nlogin\n" }, "#!/bin/bash")).toBe(true);
+  });
+
+  const imported = { "Fn::ImportValue": "Db:ExportsOutputRefSecretA720E05A9C3F1B2D" };
+  test.each([
+    [imported, "ExportsOutputRefSecret"],
+    [
+      { "Fn::Join": ["", ["{{resolve:secretsmanager:", imported, ":SecretString}}"]] },
+      "ExportsOutputRefSecret",
+    ],
+    [{ "Fn::Sub": `\${AWS::StackName}/db` }, "StackName}/db"],
+  ])("is printed for a template's call %j", (call, part) => {
+    const Other = { Type: "Custom::Job", Properties: { DbSecret: call } };
+    const template = (Note: unknown) =>
+      JSON.stringify({ Resources: { Other, Main: { Type: "Custom::Item", Properties: { Note } } } });
+    expect(toText(reviewTemplates(template("none"), template(call), { schemas }))).toContain(part);
+  });
+});
+
+test("a list of secrets in a variable hides its keys, but not its names", () => {
+  const change = {
+    actions: ["update"],
+    before: { note: "none" },
+    after: { note: "DATABASE_URL Winter2024x" },
+  };
+  const plan = terraform({
+    variables: { secrets: { value: ["DATABASE_URL", "Winter2024x"] } },
+    resource_changes: [{ address: "acme_item.main", type: "acme_item", change }],
+  });
+  expect(toText(plan)).toContain('"DATABASE_URL (secret)"');
+});
+
+test.each(["otter-river", "heron", "zq7"])("a row in a JSON string hides %s beside its hash", (word) => {
+  const config = (pin: string, port: number) => JSON.stringify({ config: JSON.stringify({ pin, port }) });
+  const text = toText(
+    compare(config(createHash("sha256").update(word).digest("hex"), 80), config(word, 443)),
+  );
+  expect(text).toContain("443");
+  expect(text).not.toContain(word);
+});
+
+test.each(["Winter2024x", "Passw0rd!"])("a verdict hides the password %s as a top-level key", (password) => {
+  const side = (quota: number) => JSON.stringify({ password, [password]: quota });
+  const report = compare(side(1), side(2), { rules: '{"*": {"*": "immutable"}}' });
+  expect(report.verdict.replaces).toEqual(["(secret)"]);
+  expect(JSON.stringify(report)).not.toContain(password);
 });
 
 test("an unknown value that replaces a secret hides no other unknown value", () => {

@@ -205,7 +205,9 @@ impl StackEmitter<'_> {
         resource: &Transition,
     ) {
         if resource.action == Action::NoOp {
-            let span = Some(builder.append(&resource.latest().properties.to_json()));
+            // Format the calls, or the search for secrets would take their arguments for values.
+            let properties = Formatter(self.parameters).shown(&resource.latest().properties);
+            let span = Some(builder.append(&properties.to_json()));
             change.values = ChangeValues::Pair(SideSpans { old: span, new: span, ..SideSpans::default() });
             return;
         }
