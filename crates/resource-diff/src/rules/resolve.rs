@@ -11,7 +11,6 @@ use json_diff::path::{Path, Step};
 use json_diff::path_set::{Level, PatternSet, Patterns, ReachedStep};
 use json_diff::sort::Order;
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The indexed rules of one resource type.
@@ -196,22 +195,22 @@ impl Rules {
 
     /// Records the errors among `problems`. A keyword error affects its rule's path; any other may affect every path.
     pub fn record_errors<'p>(&mut self, problems: impl Iterator<Item = &'p Problem>) {
-        let (mut paths, mut offsets) = (Vec::new(), BTreeSet::new());
+        let (mut paths, mut offsets) = (Vec::new(), Vec::new());
         for error in problems.filter(|problem| problem.code.severity() == Severity::Error) {
             self.are_faulty = true;
             match (error.code, error.span) {
                 (
                     Code::UnknownWord | Code::WordArgument | Code::RuleConflict | Code::RuleNeverMatches,
                     Some(span),
-                ) => {
-                    offsets.insert(span.start);
-                }
+                ) => offsets.push(span.start),
                 _ => paths = vec![Path::default()],
             }
         }
         if self.are_faulty {
+            offsets.order();
+            let errors_before = |end| offsets.partition_point(|offset| *offset < end);
             let faulty =
-                self.all.iter().filter(|rule| offsets.range(rule.span.start..rule.span.end).next().is_some());
+                self.all.iter().filter(|rule| errors_before(rule.span.start) < errors_before(rule.span.end));
             self.faulty_paths = faulty.map(|rule| rule.pattern.clone()).chain(paths).collect();
         }
     }

@@ -7,7 +7,7 @@
 //! This uses a tokenizer because a DOM does not distinguish indentation from whitespace written as a reference or
 //! CDATA.
 
-use std::collections::BTreeMap;
+use json_diff::sort::Order;
 use xmlparser::{ElementEnd, Token, Tokenizer, XmlCharExt};
 
 const WHITESPACE: [char; 4] = [' ', '\t', '\n', '\r'];
@@ -35,7 +35,7 @@ struct XmlWriter<'t> {
     open: Vec<OpenElement<'t>>,
     has_root: bool,
     /// Attributes of the current start tag.
-    attributes: BTreeMap<&'t str, String>,
+    attributes: Vec<(&'t str, String)>,
     /// Text since the last markup.
     text: String,
     /// Whether `text` includes a reference or CDATA, which makes its whitespace significant.
@@ -78,10 +78,7 @@ impl<'t> XmlWriter<'t> {
             Token::Attribute { value, .. } => {
                 let name = source.split_once('=')?.0.trim_matches(WHITESPACE);
                 let value = unescape(&value.replace(WHITESPACE, " "))?;
-                let duplicate = self.attributes.insert(name, value);
-                if duplicate.is_some() {
-                    return None;
-                }
+                self.attributes.push((name, value));
             }
             Token::ElementEnd { end: ElementEnd::Close(..), .. } => {
                 let name = source.strip_prefix("</")?.strip_suffix('>')?.trim_matches(WHITESPACE);
@@ -121,6 +118,12 @@ impl<'t> XmlWriter<'t> {
     }
 
     fn finish_start_tag(&mut self) -> Option<()> {
+        self.attributes.order_by_key(|(name, _)| *name);
+        let has_duplicate = self.attributes.windows(2).any(|pair| pair[0].0 == pair[1].0);
+        if has_duplicate {
+            return None;
+        }
+
         let element = self.open.last_mut()?;
         for (name, value) in std::mem::take(&mut self.attributes) {
             if name == "xml:space" {

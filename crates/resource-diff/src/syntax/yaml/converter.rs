@@ -7,7 +7,7 @@ use crate::syntax::writer::{JsonWriter, point};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Limits, quoted};
 use saphyr_parser::{Event, Parser, ScalarStyle, Tag};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 #[derive(Clone, Copy)]
@@ -33,7 +33,8 @@ pub struct YamlConverter<'t> {
     mode: YamlMode,
     out: JsonWriter,
     open: Vec<OpenCollection>,
-    anchors: BTreeMap<usize, JsonWriter>,
+    /// The complete anchored nodes, by the consecutive IDs that the parser gives them.
+    anchors: Vec<Option<JsonWriter>>,
     alias_budget: usize,
     documents: usize,
     /// The input bytes of the current event.
@@ -78,7 +79,7 @@ impl YamlConverter<'_> {
             mode,
             out: JsonWriter::default(),
             open: Vec::new(),
-            anchors: BTreeMap::new(),
+            anchors: Vec::new(),
             alias_budget: mode.alias_budget(text.len()),
             documents: 0,
             event: 0..0,
@@ -218,11 +219,14 @@ impl YamlConverter<'_> {
     }
 
     fn alias(&mut self, anchor: usize) -> Result<(), Problem> {
-        let length =
-            self.anchors.get(&anchor).ok_or_else(|| self.unsupported("a circular alias"))?.json.len();
+        let Some(node) = self.anchors.get_mut(anchor).and_then(Option::take) else {
+            return Err(self.unsupported("a circular alias"));
+        };
+        let length = node.json.len();
         self.spend(length)?;
         let start = self.begin_node(0, None)?;
-        self.out.push_part(&self.anchors[&anchor], 0..length);
+        self.out.push_part(&node, 0..length);
+        self.anchors[anchor] = Some(node);
         self.end_node(start, self.event.end)
     }
 
@@ -301,7 +305,8 @@ impl YamlConverter<'_> {
         let node = start.offset..self.out.json.len();
         if start.anchor > 0 {
             self.spend(node.len())?;
-            self.anchors.insert(start.anchor, self.out.part(node.clone()));
+            self.anchors.resize_with(self.anchors.len().max(start.anchor + 1), || None);
+            self.anchors[start.anchor] = Some(self.out.part(node.clone()));
         }
         self.attach(node)
     }
