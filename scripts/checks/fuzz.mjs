@@ -33,13 +33,26 @@ const SEEDS = {
   paths: () => cases("cases").flatMap((each) => Object.keys(patterns(each))),
   rules: () => {
     const rules = cases("cases").flatMap((each) => (each.rules ? [JSON.stringify(each.rules)] : []));
-    return rules.map((text, index) => `${text}\0${rules.at(index - 1)}`);
+    const commented = [
+      "t: # a\n  a: immutable # b\n  'b[*]': [trim]\n  c:\n    - set\n# d",
+      '// a\n{"t": {"a": "immutable", /* b */ "c": ["trim"],},}',
+    ];
+    const edits = ['{"t":{"a":[]}}', '{"t":{"c":"set"}}', '{"*":{"d":["trim","mutable"]}}'];
+    return [
+      ...rules.map((text, index) => `${text}\0${rules.at(index - 1)}`),
+      ...commented.flatMap((text) => edits.map((edit) => `${text}\0${edit}`)),
+    ];
   },
   compare: () =>
     cases("cases").map((each) =>
       [textOf(each, "old"), textOf(each, "new"), JSON.stringify(patterns(each))].join("\0"),
     ),
   diff: () => SEEDS.compare(),
+  live: () =>
+    SEEDS.compare().flatMap((text) => {
+      const [old, now] = text.split("\0");
+      return [`${text}\0${old}\0${old}`, `${text}\0${now}\0${old}`];
+    }),
   shapes: () => [
     '{"type":"a_b","values":{"name":"a","diskSize":1,"rules":[{"toPort":2}]}}\0name: b # c\ndisk_size: "2"\nrule:\n- to_port: 1\n',
     'type: a_b\ninstances:\n- attributes: {name: a, tags: {b: "1"}}\0{"type":"a_b","inputs":{"name":"c","tags":{"b":1}}}',
