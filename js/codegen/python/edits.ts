@@ -72,7 +72,7 @@ def undecided(names: list[str]) -> ValueError:
     sentences = [
         "Cannot tell whether to replace the resource for " + ", ".join(names) + ".",
         "If the module's header lists its rule as unsupported, rewrite that.",  @inexact
-        "If its order is unclear, add a rule such as number, quantity or version-prefix.",  @direction
+        "If its order is unclear, add a rule: number, quantity, version-prefix or null-is-missing.",  @direction
         "If you edited the elements of a set, give that list the rule keyed.",  @pairings
     ]
     return ValueError(" ".join(sentences))`,

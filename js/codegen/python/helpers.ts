@@ -47,9 +47,9 @@ def lacks_order(old: Any, new: Any) -> bool:
     if isinstance(old, list) and isinstance(new, list):
         return any(map(lacks_order, old, new))
     if isinstance(old, dict) and isinstance(new, dict):
-        return any(lacks_order(old.get(key), new[key]) for key in new)
+        return any(lacks_order(member(old, key), new[key]) for key in new)
     sides = (old, new)
-    are_scalars = all(isinstance(side, (str, int, float)) for side in sides)
+    are_scalars = all(side is None or isinstance(side, (str, int, float)) for side in sides)
     if not are_scalars or any(map(is_unknown, sides)) or is_same(old, new):
         return False
     if not all(re.fullmatch(NUMBER, str(side)) for side in sides):

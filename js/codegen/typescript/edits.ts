@@ -94,7 +94,7 @@ function undecided(names: string[]): Error {
   const sentences = [
     "Cannot tell whether to replace the resource for " + names.join(", ") + ".",
     "If the module's header lists its rule as unsupported, rewrite that, or use whyreplace/diff.",  @inexact
-    "If its order is unclear, add a rule such as number, quantity or version-prefix.",  @direction
+    "If its order is unclear, add a rule: number, quantity, version-prefix or null-is-missing.",  @direction
     "If you edited the elements of a set, give that list the rule keyed.",  @pairings
   ];
   return new Error(sentences.join(" "));

@@ -45,7 +45,7 @@ function lacksOrder(old: unknown, now: unknown): boolean {
   if (isContainer(old) && isContainer(now)) {
     return Object.keys(now).some((key) => lacksOrder(member(old, key), member(now, key)));
   }
-  const isScalar = (side: unknown) => !isNull(side) && !isContainer(side) && !isUnknown(side);
+  const isScalar = (side: unknown) => side !== undefined && !isContainer(side) && !isUnknown(side);
   if (old === now || !isScalar(old) || !isScalar(now)) return false;
   if (!isNumeric(String(old)) || !isNumeric(String(now))) return true;
 
