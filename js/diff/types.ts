@@ -15,9 +15,9 @@ interface CommonOptions<Word extends string> {
 }
 
 interface WithLive {
-  /** What the service returns now, in the shape of the inputs. `old` must be the last inputs. */
+  /** The current response of the service, in the shape of the inputs. `old` must be the last inputs. */
   live: object;
-  /** What it returned after the last successful creation or update. Drift that it has too is not sent again. */
+  /** The response after the last successful creation or update. Drift that it has too is not sent again. */
   liveAfterApply?: object | undefined;
   oldIs?: "inputs" | undefined;
 }

@@ -1,4 +1,4 @@
-//! What is particular to an entry of a tool's own list: the rules are that tool's, and it may have a live object.
+//! Decides an entry of a tool's own list. The rules are that tool's, and the entry may have a live object.
 //!
 //! ```text
 //! rules  hours: integer

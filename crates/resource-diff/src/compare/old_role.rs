@@ -1,4 +1,4 @@
-//! What the old document is, which decides how far it can be trusted.
+//! The role of the old document, which decides how far it can be trusted.
 //!
 //! ```text
 //! rules  password: write-only

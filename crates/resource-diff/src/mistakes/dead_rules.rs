@@ -22,7 +22,7 @@ use json_diff::path_set::NestedValue;
 use json_diff::pulumi_value::type_of;
 use std::rc::Rc;
 
-/// What a step of a pattern meets.
+/// The shape of the value that a step of a pattern enters.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Shape {
     /// Null or `""`, which is no evidence.
