@@ -31,7 +31,7 @@ use json_diff::sort::Order;
 use std::cell::LazyCell;
 use std::rc::Rc;
 
-/// What the service returned, as JSON objects in the shape of the inputs.
+/// The service's responses, as JSON objects in the shape of the inputs.
 #[derive(Clone, Debug)]
 pub struct Responses {
     /// The response now.
@@ -52,17 +52,19 @@ pub struct LiveObject {
 /// Where the live object differs from the new inputs. The paths select elements by index.
 #[derive(Clone, Debug, Default)]
 pub struct LiveDrift {
-    /// What an update restores.
+    /// The drift that an update repairs.
     pub repaired: Vec<Path>,
-    /// What only a replacement could restore, or the last apply did not.
+    /// The drift that only a replacement could repair, or that the last apply left.
     pub unrepaired: Vec<Path>,
 }
 
 /// The places of the new inputs that the live object does not confirm.
 struct Unconfirmed {
     all: Places,
-    /// Those that no update could reach from the live value.
-    beyond_update: Places,
+    /// Those that only a replacement could reach from the live value.
+    forcing: Places,
+    /// Those that have no live value to compare with.
+    missing: Places,
 }
 
 impl LiveObject {
@@ -137,24 +139,26 @@ impl LiveObject {
 
 impl Unconfirmed {
     fn new(gaps: &DecidedSites) -> Unconfirmed {
-        let (mut all, mut beyond_update) = (Vec::new(), Vec::new());
+        let [mut all, mut forcing, mut missing] = [const { Vec::new() }; 3];
         for (decision, gap) in gaps.contexts(|_| true) {
             // A value that the service lacks confirms nothing, even if a rule gives it a default.
-            let is_open = decision.has_effect() || is_empty(&gap, Side::Old);
+            let is_missing = is_empty(&gap, Side::Old);
+            let is_open = decision.has_effect() || is_missing;
             // An extra element shifts a list without keys. An extra key leaves the other keys as they are.
             let is_by_position = matches!(gap.differences.paths.part(gap.site.path), PathPart::Index(_));
             if !is_open || (gap.site.kind == ChangeKind::Delete && !is_by_position) {
                 continue;
             }
 
-            let is_updatable =
-                gap.site.kind == ChangeKind::Update && decision.is_real() && !decision.forces_replace();
-            all.push(place(&gap));
-            if !is_updatable {
-                beyond_update.push(place(&gap));
+            let span = place(&gap);
+            all.push(span);
+            if decision.forces_replace() {
+                forcing.push(span);
+            } else if is_missing || gap.site.kind == ChangeKind::Delete {
+                missing.push(span);
             }
         }
-        Unconfirmed { all: Places::new(all), beyond_update: Places::new(beyond_update) }
+        Unconfirmed { all: Places::new(all), forcing: Places::new(forcing), missing: Places::new(missing) }
     }
 
     fn revise(&self, edit: &SiteContext, decision: SiteDecision) -> SiteDecision {
@@ -164,9 +168,10 @@ impl Unconfirmed {
             return SiteDecision { classification, effect: ChangeEffect::NONE, ..decision };
         }
 
-        // A value that decreases against the last inputs may still increase against the live object.
+        // An update may still lead from the live value to the new one: a decrease against the last inputs can be an
+        // increase, and an added block can differ only in its mutable members.
         let has_own_place = edit.new.is_some_and(|new| edit.documents.new.span(new) == span);
-        if edit.resolved().cost().has_direction() && has_own_place && !self.beyond_update.overlap(span) {
+        if has_own_place && !self.forcing.overlap(span) && !self.missing.cover(span) {
             let least = decision.effect.least.min(Action::Update);
             return SiteDecision {
                 effect: ChangeEffect { least, most: Action::Update, ..decision.effect },

@@ -23,8 +23,16 @@ impl Places {
     }
 
     pub fn overlap(&self, span: Span) -> bool {
-        let first = self.0.partition_point(|place| place.end <= span.start);
-        self.0.get(first).is_some_and(|place| place.start < span.end)
+        self.first_from(span).is_some_and(|place| place.start < span.end)
+    }
+
+    pub fn cover(&self, span: Span) -> bool {
+        self.first_from(span).is_some_and(|place| place.start <= span.start && span.end <= place.end)
+    }
+
+    /// The first place that does not lie before `span`.
+    fn first_from(&self, span: Span) -> Option<&Span> {
+        self.0.get(self.0.partition_point(|place| place.end <= span.start))
     }
 }
 

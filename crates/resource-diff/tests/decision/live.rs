@@ -81,6 +81,23 @@ fn a_live_value_cancels_only_a_replacement_that_it_confirms() {
 }
 
 #[test]
+fn a_new_block_updates_if_the_service_has_its_immutable_members() {
+    live_table! {
+        rules {"a.tier": "immutable", "b.size": "increase-only", "l": "keyed(name)", "l[*].kind": "immutable"}
+        {},          {"a": {"tier": 1, "size": 2}},       {"a": {"tier": 1, "size": 1}} => Update;
+        {},          {"a": {"tier": 1, "size": 2}},       {"a": {"tier": 1}}            => Update;
+        {"a": null}, {"a": {"tier": 1, "size": 2}},       {"a": {"tier": 1}}            => Update;
+        {},          {"a": {"tier": 1, "size": UNKNOWN}}, {"a": {"tier": 1}}            => Update;
+        {},          {"a": {"tier": 1, "size": 2}},       {"a": {"tier": 2, "size": 2}} => Replace;
+        {},          {"a": {"tier": 1, "size": 2}},       {"a": {"size": 2}}            => Replace;
+        {},          {"a": {"tier": 1, "size": 2}},       {}                            => Replace;
+        {"b": {"size": 2}}, {"b": {"size": 1}},           {}                            => Replace;
+        {"l": []},   {"l": [{"name": 1, "kind": 7, "size": 2}]}, {"l": [{"name": 1, "kind": 7}]} => Update;
+        {"l": []},   {"l": [{"name": 1, "kind": 7, "size": 2}]}, {"l": [{"name": 1, "size": 2}]} => Replace;
+    }
+}
+
+#[test]
 fn drift_updates_unless_the_last_apply_left_it() {
     live_table! {
         rules {"a": "stable", "w": "write-only", "r": "ignore-remote", "o": "optional"}
