@@ -89,32 +89,40 @@ impl Pairing {
             return true;
         }
 
-        let related: Vec<Vec<u32>> = olds
-            .iter()
-            .map(|old| news.iter().copied().filter(|new| is_related(*old, *new)).collect())
-            .collect();
+        // Each pair is tested on demand, so lists that are in the same order take a linear number of tests.
+        let mut tested = vec![None; olds.len() * news.len()];
+        let mut is_edge = |old: usize, new: usize| {
+            *tested[old * news.len() + new].get_or_insert_with(|| is_related(olds[old], news[new]))
+        };
 
         // First pair related elements that have the same index, so that they do not appear to move.
-        for (old, news) in olds.iter().zip(&related).filter(|(old, news)| news.binary_search(old).is_ok()) {
-            debug_assert!(news.is_sorted());
-            self.pair(*old, *old);
+        for (index, old) in olds.iter().enumerate() {
+            if news.binary_search(old).is_ok_and(|new| is_edge(index, new)) {
+                self.pair(*old, *old);
+            }
         }
 
         for (start, old) in olds.iter().enumerate() {
             if self.new_of_old[*old as usize].is_none() {
-                self.augment(start, &olds, &related);
+                self.augment(start, [&olds, &news], &mut is_edge);
             }
         }
         true
     }
 
-    /// Matches one more old element, by breadth-first search for an augmenting path.
-    fn augment(&mut self, start: usize, olds: &[u32], related: &[Vec<u32>]) {
+    /// Matches one more old element, by breadth-first search for an augmenting path. `is_edge` takes positions
+    /// in `olds` and `news`.
+    fn augment(
+        &mut self,
+        start: usize,
+        [olds, news]: [&[u32]; 2],
+        is_edge: &mut dyn FnMut(usize, usize) -> bool,
+    ) {
         let mut reached_by = vec![None; self.old_of_new.len()];
         let mut open = VecDeque::from([start]);
         while let Some(index) = open.pop_front() {
-            for new in &related[index] {
-                if reached_by[*new as usize].is_some() {
+            for (position, new) in news.iter().enumerate() {
+                if reached_by[*new as usize].is_some() || !is_edge(index, position) {
                     continue;
                 }
                 reached_by[*new as usize] = Some(index);
@@ -222,6 +230,17 @@ mod tests {
         assert!(Pairing::by_key(&texts("aab"), &texts("b")).is_none());
         assert!(Pairing::by_key(&texts("b"), &texts("bb")).is_none());
         assert!(Pairing::by_key(&texts("??"), &texts("??")).is_some());
+    }
+
+    #[test]
+    fn lists_in_the_same_order_take_one_test_for_each_element() {
+        let (elements, mut tests) = (vec![None; 100], 0);
+        let mut matched = Pairing::by_text(&elements, &elements);
+        matched.by_relation(100, &mut |old, new| {
+            tests += 1;
+            old == new
+        });
+        assert_eq!((tests, matched.unpaired()), (100, Vec::new()));
     }
 
     #[test]
