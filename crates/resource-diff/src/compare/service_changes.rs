@@ -30,8 +30,14 @@ impl Differences {
             return true;
         }
 
+        // A state has an input if the key is `write-only`, or has a value that `backend-default` did not accept.
+        let lists_defaults =
+            resolved.scope(Scope::BackendDefault).is_some_and(|term| !term.arguments.is_empty());
+        let is_input = !role.is_response() && (has_scope(Scope::WriteOnly) || lists_defaults);
+
         // Under `optional` and `default`, omitting a key asks for a value.
         let may_be_omitted = self.paths.ends_with_key(site.path)
+            && !is_input
             && !has_scope(Scope::Optional)
             && !has_equality(resolved.equalities(), EqualityWord::Default);
         match [Side::Old, Side::New].map(|side| self.normal_value(site, side).map(|(value, _)| value)) {

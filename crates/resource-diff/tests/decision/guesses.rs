@@ -89,6 +89,11 @@ fn nested_keys_that_only_a_state_has_force_no_replacement() {
         {"a": {"c": 1}}, {"a": {}} => NoOp;
         {"a": {"d": 2}}, {"a": {}} => Replace;
 
+        rules {"a": "immutable", "a.b": "write-only", "a.c": "backend-default(1)"} for State
+        {"a": {"b": 1}}, {"a": {}} => Replace;
+        {"a": {"c": 1}}, {"a": {}} => NoOp;
+        {"a": {"c": 2}}, {"a": {}} => Replace;
+
         rules {"grant": "immutable"}
         {"grant": {"type": 1, "pkce": true}}, {"grant": {"type": 1}} => Replace;
     }
