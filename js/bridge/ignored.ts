@@ -21,8 +21,23 @@ export function isIgnored(steps: readonly Step[], isClassified: SampleTest): boo
   return isClassified(side("a"), side(reference), "spurious");
 }
 
-/** Whether a path of a response ends in a key that the inputs lack. Elements may move, so it must be absent from all. */
-export function lacksKey(inputs: unknown, steps: readonly Step[]): boolean {
+export type PathTest = (steps: readonly Step[]) => boolean;
+
+/**
+ * Tests whether a path of a response ends in a key that the inputs lack. Elements may move, so it must be absent
+ * from all, and one answer serves every index.
+ */
+export function missingKeyTest(inputs: unknown): PathTest {
+  const answers = new Map<string, boolean>();
+  return (steps) => {
+    const keys = JSON.stringify(steps.map((step) => (typeof step === "string" ? step : 0)));
+    const answer = answers.get(keys) ?? lacksKey(inputs, steps);
+    answers.set(keys, answer);
+    return answer;
+  };
+}
+
+function lacksKey(inputs: unknown, steps: readonly Step[]): boolean {
   if (typeof steps.at(-1) !== "string") return false;
 
   let values = [inputs];

@@ -2,7 +2,7 @@
 
 import { type Ignored, jsonText } from "../bridge/encode.js";
 import { encodePair, likenessOf } from "../bridge/encode-pair.js";
-import { isIgnored, lacksKey, type SampleTest } from "../bridge/ignored.js";
+import { isIgnored, missingKeyTest, type PathTest, type SampleTest } from "../bridge/ignored.js";
 import { liveValues, unwrapSecrets } from "../bridge/live-values.js";
 import type { Likeness } from "../bridge/same-data.js";
 import { checkDocument, checkOptions } from "./arguments.js";
@@ -72,8 +72,11 @@ function encodeAll(old: object, now: object, options: DiffOptions, likeness: Lik
     const document = options[name];
     if (document === undefined) return undefined;
 
-    const inputs = () => JSON.parse(newText as string, unwrapSecrets);
-    const has: Ignored["has"] = (steps, path) => lacksKey(inputs(), steps) || ignored.has(steps, path);
+    let lacksKey: PathTest | undefined;
+    const has: Ignored["has"] = (steps, path) => {
+      lacksKey ??= missingKeyTest(JSON.parse(newText as string, unwrapSecrets));
+      return lacksKey(steps) || ignored.has(steps, path);
+    };
     return jsonText(document, name, values, { depth: 1, has });
   };
   const texts = { oldText, newText, liveText: response("live"), afterApplyText: response("liveAfterApply") };

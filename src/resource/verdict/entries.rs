@@ -25,6 +25,13 @@ pub fn settle(sites: &mut DecidedSites, documents: &Documents, plan_metadata: &P
     let Some(live) = &plan_metadata.live else { return LiveDrift::default() };
     let LiveDrift { repaired, unrepaired } = live.settle(sites);
 
+    // Explanations group the real differences of a list, so a cancelled one must not look real to them.
+    for (decision, difference) in sites.decisions.iter().zip(&mut sites.differences.all) {
+        if decision.classification == Classification::Ignored(SettledBy::BuiltIn) {
+            difference.classification = decision.classification;
+        }
+    }
+
     let shown = |paths: Vec<Path>| {
         let shorten = |path| visible_part(&part_in_inputs(path, documents), plan_metadata);
         let mut shown: Vec<Path> = paths.into_iter().map(shorten).collect();

@@ -46,6 +46,28 @@ test("only a key that the new inputs lack may hold a value that JSON lacks", () 
   );
 });
 
+test("the inputs are searched once for a key that many elements of a response have", () => {
+  let reads = 0;
+  const items = Array.from({ length: 100 }, (_, id) => ({ id }));
+  const now = {
+    get items() {
+      reads += 1;
+      return items;
+    },
+  };
+  const live = { items: items.map((item) => ({ ...item, save() {} })) };
+
+  expect(planOf({ old: { items }, new: now, live }).resources[0]?.verdict.action).toBe("no-op");
+  expect(reads).toBeLessThan(items.length);
+});
+
+test("the edit of a shifted list is shown as real if it stands", () => {
+  const [old, now] = [{ zones: ["a", "b"] }, { zones: ["b"] }];
+  const plan = planOf({ old, new: now, live: now }, { "*": { zones: "immutable" } });
+
+  expect(plan.resources[0]?.rows).toMatchObject([{ path: "zones[0]", class: "real", forcesReplace: true }]);
+});
+
 test("an entry is decided as by diff", () => {
   const actions = new Set<string>();
   for (let seed = 1; seed <= scaled(200); seed++) {
