@@ -170,6 +170,14 @@ const GROUPS = {
   ),
   nested: NESTED.map(({ rules, pair }) => screenCase(rules, {}, pair)),
   answered: Array.from({ length: Number(RULE_SETS) / 2 }, (_, seed) => answeredCase(seed + 1)),
+  flagged: ["unique", "delete-first"].map((flag) =>
+    verdictCase({ a: "keyed(id)", "a[*].ip": ["immutable", flag], "a[*].zone": "immutable" }, {}, [
+      { old: { a: [{ id: 1, ip: 1 }] }, now: {} },
+      { old: { a: [{ id: 1, zone: 1 }] }, now: {} },
+      { old: { a: [] }, now: { a: [{ id: 1, ip: 1 }] } },
+      { old: { a: [{ id: 1, ip: 1 }] }, now: { a: [{ id: 2 }] } },
+    ]),
+  ),
   provider: [{ name: "immutable" }, { "*": ["immutable", "unique"] }].map((rules) => ({
     ...verdictCase(rules, {}, PROVIDER_PAIRS),
     expected: PROVIDER_PAIRS.map(() => ({ changes: false, replaces: [], deleteBeforeReplace: false })),
@@ -268,6 +276,11 @@ describe.each([
     expect(source({ type: "thing" })).toContain("hunter2");
     expect(source({})).not.toContain("hunter2");
     expect(source({ facts })).not.toContain("hunter2");
+  });
+
+  runs("diff deletes first if a flagged member of a block forces the replacement", () => {
+    expect(GROUPS.flagged.map(sourceOf).filter((source) => LEFT.test(source))).toEqual([]);
+    expect(disagreements(GROUPS.flagged)).toEqual([]);
   });
 
   runs("diff ignores __provider", () => {

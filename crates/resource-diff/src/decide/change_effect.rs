@@ -1,6 +1,7 @@
 //! The cost of one difference, as a range of actions.
 
 use crate::kinds::{Action, Classification};
+use crate::rules::{Flag, ResolvedRules};
 
 /// A difference's cost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -11,6 +12,8 @@ pub struct ChangeEffect {
     pub most: Action,
     /// The update changes the resource's ID.
     pub changes_id: bool,
+    /// A value under `unique` or `delete-first` forces the replacement.
+    pub deletes_first: bool,
 }
 
 impl Default for ChangeEffect {
@@ -21,7 +24,7 @@ impl Default for ChangeEffect {
 
 impl ChangeEffect {
     pub const NONE: ChangeEffect =
-        ChangeEffect { least: Action::NoOp, most: Action::NoOp, changes_id: false };
+        ChangeEffect { least: Action::NoOp, most: Action::NoOp, changes_id: false, deletes_first: false };
 
     /// An unknown or masked difference may be a no-op.
     pub(super) fn for_class(self, classification: Classification) -> ChangeEffect {
@@ -32,6 +35,13 @@ impl ChangeEffect {
         }
     }
 
+    /// Applies the flags of the rules for the value that has this effect.
+    pub(super) fn with_flags(mut self, rules: &ResolvedRules) -> ChangeEffect {
+        self.deletes_first |= self.most == Action::Replace
+            && (rules.has_flag(Flag::Unique) || rules.has_flag(Flag::DeleteFirst));
+        self
+    }
+
     /// Combines two effects.
     #[must_use]
     pub fn and(self, other: ChangeEffect) -> ChangeEffect {
@@ -39,6 +49,7 @@ impl ChangeEffect {
             least: self.least.max(other.least),
             most: self.most.max(other.most),
             changes_id: self.changes_id || other.changes_id,
+            deletes_first: self.deletes_first || other.deletes_first,
         }
     }
 }

@@ -110,7 +110,7 @@ impl<'a> SiteContext<'a> {
     #[inline]
     pub fn effect(&self) -> ChangeEffect {
         if self.differences.may_have_been_set(self.site) {
-            return ChangeEffect { least: Action::Update, most: Action::Update, changes_id: false };
+            return ChangeEffect { least: Action::Update, most: Action::Update, ..ChangeEffect::NONE };
         }
         if let Some(content) = self.differences.inside_secret(self.site) {
             return self.effect_of_content(&content);
@@ -127,8 +127,9 @@ impl<'a> SiteContext<'a> {
             least: action(is_replace),
             most: action(is_replace),
             changes_id: cost == Cost::ChangesId,
+            deletes_first: false,
         };
-        own.and(self.effect_inside(&|_| true))
+        own.and(self.effect_inside(&|_| true)).with_flags(self.resolved())
     }
 
     /// A secret is one difference, so that no path leads into it. It costs what the differences in it do.

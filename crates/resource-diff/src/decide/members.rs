@@ -179,7 +179,7 @@ impl MemberCosts<'_> {
         // The replacement is certain only if the value is readable and known.
         let is_certain = pulumi_value::opened(document, node, pulumi_value::is_unknown) == Some(false);
         let least = if is_certain { Action::Replace } else { Action::NoOp };
-        ChangeEffect { least, most: Action::Replace, changes_id: false }
+        ChangeEffect { least, most: Action::Replace, ..ChangeEffect::NONE }.with_flags(resolved)
     }
 
     /// Whether a member forces replacement under its own cost.

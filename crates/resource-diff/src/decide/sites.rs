@@ -51,17 +51,13 @@ impl DecidedSites {
 
     /// Whether a replacement deletes the old resource first. Only the properties that are counted force one.
     pub fn deletes_first(&self, is_counted: &dyn Fn(&str) -> bool) -> bool {
-        let forces_deletion = |part: &SiteContext| {
-            let has_flag = |flag| part.resolved().has_flag(flag);
-            (has_flag(Flag::Unique) || has_flag(Flag::DeleteFirst)) && part.effect().most == Action::Replace
-        };
-        let forcing = self.contexts(SiteDecision::forces_replace).map(|(_, context)| context);
-        let mut forcing = forcing.filter(|context| is_counted(&context.property())).peekable();
+        let forcing = self.contexts(SiteDecision::forces_replace);
+        let mut forcing = forcing.filter(|(_, context)| is_counted(&context.property())).peekable();
         if forcing.peek().is_none() {
             return false;
         }
 
-        forcing.any(|context| context.has_part(&forces_deletion))
+        forcing.any(|(decision, _)| decision.effect.deletes_first)
             || sets_unique_value(self.differences.rules(), &self.differences.pairs.pair(PairId::MAIN).new)
     }
 
