@@ -12,7 +12,8 @@ use super::documents::Documents;
 use super::plan_metadata::PlanMetadata;
 use super::undisplayed::visible_part;
 use crate::schema::{Action, Classification, SettledBy};
-use json_diff::path::Path;
+use json_diff::kinds::ChangeKind;
+use json_diff::path::{Path, Step};
 use json_diff::path_set::PatternSet;
 use json_diff::sort::Order;
 use resource_diff::LiveDrift;
@@ -23,14 +24,9 @@ use resource_diff::decide::{DecidedSites, SiteDecision};
 /// a report may show.
 pub fn settle(sites: &mut DecidedSites, documents: &Documents, plan_metadata: &PlanMetadata) -> LiveDrift {
     let Some(live) = &plan_metadata.live else { return LiveDrift::default() };
+    let edits = sites.decisions.clone();
     let LiveDrift { repaired, unrepaired } = live.settle(sites);
-
-    // Explanations group the real differences of a list, so a cancelled one must not look real to them.
-    for (decision, difference) in sites.decisions.iter().zip(&mut sites.differences.all) {
-        if decision.classification == Classification::Ignored(SettledBy::BuiltIn) {
-            difference.classification = decision.classification;
-        }
-    }
+    record_cancellations(sites, edits);
 
     let shown = |paths: Vec<Path>| {
         let shorten = |path| visible_part(&part_in_inputs(path, documents), plan_metadata);
@@ -46,6 +42,34 @@ pub fn settle(sites: &mut DecidedSites, documents: &Documents, plan_metadata: &P
     let mut repaired = shown(repaired);
     repaired.retain(|path| !edited.cover(path));
     LiveDrift { repaired, unrepaired: shown(unrepaired) }
+}
+
+/// Hides the cancelled `edits` from explanations, which read the differences. A list in which a removal still forces
+/// replacement keeps all of its edits: by position, the removal of its first element is an edit of each.
+fn record_cancellations(sites: &mut DecidedSites, edits: Vec<SiteDecision>) {
+    let forcing = sites.contexts(SiteDecision::forces_replace);
+    let removals = forcing.filter(|(_, edit)| edit.site.kind == ChangeKind::Delete);
+    let shrunk: PatternSet = removals.filter_map(|(_, edit)| outermost_list(edit.path())).collect();
+
+    let DecidedSites { differences: Differences { paths, pairs, all, .. }, decisions, .. } = sites;
+    for ((decision, edit), difference) in decisions.iter_mut().zip(edits).zip(all) {
+        if decision.classification == edit.classification {
+            continue;
+        }
+
+        if shrunk.cover(&paths.path(pairs, difference.site.path)) {
+            *decision = edit;
+        } else {
+            difference.classification = decision.classification;
+        }
+    }
+}
+
+/// The part of a path before its first index, if it has one.
+fn outermost_list(mut path: Path) -> Option<Path> {
+    let length = path.0.iter().position(|step| matches!(step, Step::Index(_)))?;
+    path.0.truncate(length);
+    Some(path)
 }
 
 /// Cuts a path where it leaves the new inputs or enters a string, so that it holds no nested key of a response.

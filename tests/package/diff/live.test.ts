@@ -66,6 +66,7 @@ test("the edit of a shifted list is shown as real if it stands", () => {
   const plan = planOf({ old, new: now, live: now }, { "*": { zones: "immutable" } });
 
   expect(plan.resources[0]?.rows).toMatchObject([{ path: "zones[0]", class: "real", forcesReplace: true }]);
+  expect(toText(plan)).toContain("Set zones to its previous value.");
 });
 
 test("an entry is decided as by diff", () => {
