@@ -130,18 +130,19 @@ describe("the copy of a value in an unchanged resource", () => {
   });
 
   const imported = { "Fn::ImportValue": "Db:ExportsOutputRefSecretA720E05A9C3F1B2D" };
+  const reference = {
+    "Fn::Join": ["", ["{{resolve:secretsmanager:", imported, ":SecretString:password::}}"]],
+  };
+  const path = { "Fn::Sub": `\${AWS::StackName}/db` };
   test.each([
-    [imported, "ExportsOutputRefSecret"],
-    [
-      { "Fn::Join": ["", ["{{resolve:secretsmanager:", imported, ":SecretString}}"]] },
-      "ExportsOutputRefSecret",
-    ],
-    [{ "Fn::Sub": `\${AWS::StackName}/db` }, "StackName}/db"],
-  ])("is printed for a template's call %j", (call, part) => {
+    [imported, imported, "ExportsOutputRefSecret"],
+    [reference, imported, "ExportsOutputRefSecret"],
+    [path, path, "StackName}/db"],
+  ])("is printed for a template's call %j", (call, copy, part) => {
     const Other = { Type: "Custom::Job", Properties: { DbSecret: call } };
     const template = (Note: unknown) =>
       JSON.stringify({ Resources: { Other, Main: { Type: "Custom::Item", Properties: { Note } } } });
-    expect(toText(reviewTemplates(template("none"), template(call), { schemas }))).toContain(part);
+    expect(toText(reviewTemplates(template("none"), template(copy), { schemas }))).toContain(part);
   });
 });
 
