@@ -26,9 +26,9 @@ export interface PlanEntry {
   old?: object | null | undefined;
   /** The desired properties, with {@link unknown} for those that are known after apply. Omit them for a deletion. */
   new?: object | null | undefined;
-  /** What the service returns now, as for `diff`. `old` must be the last inputs. No report shows a value from it. */
+  /** The service's current response, as for `diff`. `old` must be the last inputs. No report shows a value from it. */
   live?: object | undefined;
-  /** What it returned after the last successful creation or update. Requires `live`. */
+  /** Its response after the last successful creation or update. Requires `live`. */
   liveAfterApply?: object | undefined;
   /** `"state"` if `old` came from the cloud API, so that top-level properties that `new` omits are not removed. */
   oldIs?: OldIs | undefined;

@@ -37,7 +37,7 @@ pub struct SideSpans {
     pub removed_inputs: Vec<String>,
     /// Whether `new` includes outputs, so that an output missing from it was removed.
     pub new_has_outputs: bool,
-    /// What the service returns now, if `old` has the last inputs.
+    /// The service's current response, if `old` has the last inputs.
     pub live: Option<Span>,
     /// With `live`: what it returned after the last apply.
     pub live_after_apply: Option<Span>,

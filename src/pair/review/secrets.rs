@@ -69,7 +69,7 @@ pub fn secrets_without_rules(
     paths
 }
 
-/// What a comparison hides because of its type and its provider facts.
+/// The secrets that a comparison hides because of its type and its provider facts.
 pub fn secrets_of_type(reviewed: &ReviewedResource, aligned: &AlignedPair) -> EarlierSecrets {
     let (Documents { old, new, .. }, decision) = (&reviewed.documents, reviewed.decision());
     let rules = decision.sites.differences.rules().rules().iter();

@@ -1,7 +1,7 @@
 //! Provider facts: what a resource type's schema says about its attributes.
 //!
 //! The tables in `data/providers/` are too large for the module, so the caller looks up one type at a time. For two documents, the facts
-//! become rules below the user's. In a plan, they only mask secrets and shape advice.
+//! become rules below the user's. In a plan, they only mask secrets, shape advice and check the text of `cdk diff`.
 
 mod applied;
 mod cache;

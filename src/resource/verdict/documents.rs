@@ -31,7 +31,7 @@ pub struct Documents {
     /// If they are one of those objects, its name.
     pub object_name: Option<Rc<str>>,
     pub stream: Option<StreamPart>,
-    /// What the types and provider facts of earlier comparisons of these documents hid.
+    /// The secrets that earlier comparisons of these documents hid because of their types and provider facts.
     pub earlier_secrets: Vec<Rc<EarlierSecrets>>,
 }
 

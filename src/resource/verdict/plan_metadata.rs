@@ -65,7 +65,7 @@ pub struct PlanMetadata {
     pub wrapper_kind: NameKind,
     /// The resource is an entry of a tool's own list, so the rules are that tool's.
     pub is_entry: bool,
-    /// What the service returned for such an entry. No report may show a value from it.
+    /// The service's responses for such an entry. No report may show a value from them.
     pub live: Option<LiveObject>,
 }
 
