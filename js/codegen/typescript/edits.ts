@@ -76,6 +76,14 @@ function withoutWholeValues(names: unknown): unknown {
   return names === true ? [] : names;
 }`,
   `
+/** Fill in each Date that an older module stored as {}, so that it updates but does not replace. */
+function withDates(old: unknown, now: unknown): unknown {
+  if (now instanceof Date && isSame(old, {})) return now.toJSON();
+  const inner = (key: Key) => withDates(member(old, key), member(now, key));
+  if (Array.isArray(old)) return old.map((_, at) => inner(at));
+  return isObject(old) ? objectOf(Object.keys(old), inner) : old;
+}`,
+  `
 /** Return the names of the properties whose difference forces replacement. */
 function replacing(olds: object, news: object): string[] {
   const forcing = [...compareProps(olds, news)].filter(([, action]) => action > UPDATE);  @tree
