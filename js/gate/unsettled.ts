@@ -8,6 +8,7 @@
 
 import { rulesIn } from "../bridge/rules.js";
 import { decidedOutcome, hasCostRules, hasRules, rulesOf } from "../bridge/source.js";
+import type { Prediction } from "../generated/types.js";
 import { hasReason, lacksSchema } from "../model/conclusion.js";
 import type { GateReason } from "../model/gate.js";
 import type { Comparison, Report, Resource } from "../model/report.js";
@@ -37,9 +38,14 @@ function doubtOfEntries(plan: Report, resources: readonly Resource[]): string | 
   return isOpen && !hasEmptyRules(plan) ? UNCLASSIFIED : undefined;
 }
 
+/** If only Old has some keys, the report has two predictions: the user removed them, or the service set them. */
 function doubtOfPair(report: Comparison): string | undefined {
-  const { expected, open, inferred, candidates } = report.conclusion;
-  const { verdict } = open?.expected ?? expected;
+  const { expected, open } = report.conclusion;
+  return doubtOfPrediction(report, expected) ?? (open ? doubtOfPrediction(report, open.expected) : undefined);
+}
+
+function doubtOfPrediction(report: Comparison, { verdict }: Prediction): string | undefined {
+  const { inferred, candidates } = report.conclusion;
   const { action } = decidedOutcome(report);
   const isInferred = (inferred ?? candidates) !== undefined;
   const isToolKnown = isInferred || report.coverage.source !== null;

@@ -118,6 +118,16 @@ test.each<[RuleSet["*"], object, string]>([
   expect(resultOf(review([{ ...entry, ...more }], { rules: { Store: rules } }), "data-loss")).toBe(result);
 });
 
+test.each<[RuleSet["*"], string]>([
+  [{ Handler: "trim" }, "undecided"],
+  [{ Handler: "mutable" }, "undecided"],
+  [{ FunctionName: "computed" }, "passed"],
+])("a key that only Old has, and whose removal likely replaces, under %j is %s", (rules, result) => {
+  const now = { Role: "r", Handler: "a.b", Runtime: "python3.12", Code: { ZipFile: "x" }, MemorySize: 128 };
+  const options = { facts: withInference(facts), rules: { "*": rules } };
+  expect(resultOf(compare({ FunctionName: "resize", ...now }, now, options))).toBe(result);
+});
+
 test("on seeded edits, neither `verdict` nor the gate is calmer than the text", () => {
   const random = seeded(247);
   const pick = <Value>(values: readonly Value[]) => values[random(values.length)] as Value;
