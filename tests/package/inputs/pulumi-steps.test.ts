@@ -132,6 +132,7 @@ describe("a replacement without its steps", () => {
     ["JSON that deletes first", () => preview([step("replace", DELETED_FIRST)]), "undecided"],
     ["JSON without an order", () => preview([step("replace")]), "undecided"],
     ["JSON that creates first", () => preview([step("replace", CREATED_FIRST)]), "passed"],
+    ["JSON of an external resource", () => preview([step("replace", { external: true })]), "passed"],
     ["JSON with the steps", () => preview(STEPS.map((op) => step(op))), "passed"],
     ["--diff", () => review(blocks("replace")), "undecided"],
     ["--diff with the steps", () => review(blocks(...STEPS)), "passed"],

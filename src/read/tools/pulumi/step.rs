@@ -386,9 +386,10 @@ impl Steps {
     }
 }
 
-/// Whether a replacement lacks its other steps, and is not known to create first.
+/// Whether a replacement lacks its other steps, and is not known to create first. That of an external resource always does.
 fn may_hide_deletions(steps: &[PreviewStep]) -> bool {
-    steps.iter().any(|step| step.op == "replace")
+    let is_external = |step: &PreviewStep| step.old.as_ref().is_some_and(|old| old.has(StateMark::External));
+    steps.iter().any(|step| step.op == "replace" && !is_external(step))
         && !steps.iter().any(|step| matches!(step.role(), StepRole::New | StepRole::Old))
         && flagged_order(steps) != Some(ReplaceOrder::CreateFirst)
 }
