@@ -29,7 +29,7 @@ const MAX_DEPTH: u32 = 100;
 /// This many bytes before a secret locate its place in the old string.
 const ANCHOR_LENGTH: usize = 16;
 
-/// The lengths of SHA-1 and SHA-256 hashes, in Base64 without padding and in hexadecimal.
+/// The lengths of SHA-1 and SHA-256 hashes, in Base64 without padding and in hexadecimal, shortest first.
 const HASH_LENGTHS: [usize; 4] = [27, 40, 43, 64];
 
 /// The scalars that replace each other. They are kept until all secrets are known.
@@ -182,6 +182,7 @@ fn may_hold_hash(value: Cursor) -> bool {
         text.contains(':') && words.any(|word| HASH_LENGTHS.contains(&word.len()))
     };
     match value.str() {
+        Some(text) if text.len() < HASH_LENGTHS[0] => false,
         Some(text) => has_hash(&text) || decoded(&text).is_some_and(|text| has_hash(&text)),
         None => value.is_container() && has_hash(value.json()),
     }

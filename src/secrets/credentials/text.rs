@@ -56,13 +56,16 @@ pub fn credentials_in_message(text: &str) -> Vec<FoundCredential> {
 
 /// Rules out most names, IDs and ARNs in one pass: they have no assignment, token, generated word or Base64.
 pub fn is_plain_text(text: &str) -> bool {
-    let is_plain = |byte: u8| match byte {
-        b'a'..=b'z' | b'0'..=b':' | b'_' | b'.' | b'-' | b'/' | b'*' => true,
-        b'A'..=b'Z' => text.len() < MIN_LENGTH,
-        _ => false,
-    };
-    let has_token = || text.len() >= MIN_TOKEN && text.split([':', '/', '*']).any(is_token);
-    text.bytes().all(is_plain) && !has_token()
+    let mut word_start = 0;
+    for (at, byte) in text.bytes().enumerate() {
+        match byte {
+            b'a'..=b'z' | b'0'..=b'9' | b'_' | b'.' | b'-' => {}
+            b'A'..=b'Z' if text.len() < MIN_LENGTH => {}
+            b':' | b'/' | b'*' if !is_token(&text[word_start..at]) => word_start = at + 1,
+            _ => return false,
+        }
+    }
+    !is_token(&text[word_start..])
 }
 
 fn is_token(word: &str) -> bool {
