@@ -2,6 +2,7 @@
 // The hidden first line of an untitled comment, which identifies the step that owns it.
 
 import { createHash } from "node:crypto";
+import { existsSync, realpathSync } from "node:fs";
 import { relative } from "node:path";
 
 const COMMIT_HASH = /(?<![\da-f])[\da-f]{40}(?:[\da-f]{24})?(?![\da-f])/g;
@@ -15,7 +16,8 @@ const COMMIT_HASH = /(?<![\da-f])[\da-f]{40}(?:[\da-f]{24})?(?![\da-f])/g;
  */
 export function stepMarker(names, checkout = "") {
   // All callers of a reusable workflow have the same job and step, but seldom the same directory.
-  const directory = relative(checkout, process.cwd());
+  // The working directory has its symbolic links resolved, so the checkout needs that too.
+  const directory = relative(existsSync(checkout) ? realpathSync(checkout) : checkout, process.cwd());
   const identity = JSON.stringify([...names, directory]).replace(COMMIT_HASH, "");
   return `<!-- whyreplace step ${createHash("sha256").update(identity).digest("hex").slice(0, 16)} -->`;
 }

@@ -88,7 +88,9 @@ function standInOptions(home, definitions) {
  */
 export async function runGitLab({ home, project, api }) {
   // The job runs in a shell instead of its Alpine image, so it uses the Node.js on the PATH.
-  const pipeline = replaced(recipe("GitLab CI"), "apk add --no-cache nodejs npm", "node --version");
+  // With an image, CI_PROJECT_DIR would name a directory in the container.
+  const withoutImage = recipe("GitLab CI").replace(/^ {2}image:\n(?: {4}.*\n)+/m, "");
+  const pipeline = replaced(withoutImage, "apk add --no-cache nodejs npm", "node --version");
   write(join(project, ".gitlab-ci.yml"), pipeline);
   write(join(project, "tools", TARBALL), api.tarball);
   await commit(home, project);

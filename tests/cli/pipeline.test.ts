@@ -2,13 +2,13 @@
 /** @module-tag smoke */
 
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
-import { afterAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { asProcess, inProcess } from "../support/integrations.js";
 import { horn, object } from "../support/manifests.js";
 import { planOf, replaced } from "../support/plans.js";
@@ -223,6 +223,15 @@ describe("an untitled comment of the action", () => {
       MATRIX_VALUES: JSON.stringify({ stack: "db", image: `app:${"b".repeat(40)}` }),
     };
     await github("empty.json", { env: { ...STEP, ...later } });
+    expect(comments).toMatchObject([{ body: expect.stringContaining("No changes") }]);
+  });
+
+  test("is updated by a runner that reaches the checkout through a link", async () => {
+    const link = join(cwd, "link");
+    symlinkSync(cwd, link, "junction");
+    onTestFinished(() => rmSync(link));
+    await github("loss.json", { env: STEP });
+    await github("empty.json", { env: { ...STEP, GITHUB_WORKSPACE: link } });
     expect(comments).toMatchObject([{ body: expect.stringContaining("No changes") }]);
   });
 
