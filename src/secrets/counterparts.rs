@@ -14,13 +14,14 @@ use super::credentials::{decoded, is_base64};
 use super::names::NameKind;
 use super::texts::{SecretTexts, WHOLE};
 use json_diff::diff::GAP;
-use json_diff::json::NodeKind;
+use json_diff::json::{NodeKind, are_same, equal_groups};
 use json_diff::kinds::ValueType;
 use json_diff::pulumi_value;
-use json_diff::sort::Gather;
+use json_diff::sort::{Gather, Order};
 use resource_diff::normalize::{document_in, is_any_hash_of};
 use resource_diff::syntax::cursor::Cursor;
-use std::collections::{BTreeMap, BTreeSet};
+use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// Bounds the recursion.
@@ -57,7 +58,7 @@ impl EditedValues {
     }
 
     fn visit(&mut self, old: Cursor, new: Cursor, place: PairedPlace, secrets: &mut SecretTexts) {
-        if old.json() == new.json() || place.depth == MAX_DEPTH {
+        if are_same_json(old, new) || place.depth == MAX_DEPTH {
             return;
         }
         if old.is_special() || new.is_special() || is_secret(old) || is_secret(new) {
@@ -198,7 +199,7 @@ fn paired_elements<'d>(old: Cursor<'d>, new: Cursor<'d>) -> Vec<[Indexed<'d>; 2]
         [old, new].map(|side| if side.is_map() { vec![side] } else { side.elements().collect() });
     // Pulumi's text pairs elements itself, and gaps keep each at its printed index.
     let is_aligned = old.last().is_some_and(|last| last.json() == GAP);
-    let (old, new) = (only_in(&old, &new), only_in(&new, &old));
+    let [old, new] = unshared([&old, &new]);
 
     let mut owners: BTreeMap<[&str; 2], Option<usize>> = BTreeMap::new();
     for (position, (_, element)) in old.iter().enumerate() {
@@ -233,9 +234,27 @@ fn paired_elements<'d>(old: Cursor<'d>, new: Cursor<'d>) -> Vec<[Indexed<'d>; 2]
     pairs
 }
 
-fn only_in<'d>(list: &[Cursor<'d>], other: &[Cursor]) -> Vec<Indexed<'d>> {
-    let shared: BTreeSet<&str> = other.iter().map(|element| element.json()).gather();
-    list.iter().copied().enumerate().filter(|(_, element)| !shared.contains(element.json())).collect()
+/// The elements of each list that the other lacks.
+fn unshared<'d>(lists: [&[Cursor<'d>]; 2]) -> [Vec<Indexed<'d>>; 2] {
+    let [old, new]: [Vec<Cow<[u8]>>; 2] =
+        lists.map(|list| list.iter().map(|element| element.json().as_bytes().into()).collect());
+
+    let mut indexes: [Vec<u32>; 2] = Default::default();
+    equal_groups(&old, &new, &mut |olds, news| {
+        if olds.is_empty() || news.is_empty() {
+            indexes[0].extend(olds);
+            indexes[1].extend(news);
+        }
+    });
+
+    [0, 1].map(|side| {
+        indexes[side].order();
+        indexes[side].iter().map(|index| (*index as usize, lists[side][*index as usize])).collect()
+    })
+}
+
+pub(super) fn are_same_json(old: Cursor, new: Cursor) -> bool {
+    are_same(old.json().as_bytes(), new.json().as_bytes())
 }
 
 /// A string's content, or a number as it is written. `None` for the strings that stand for an unknown or masked value.

@@ -123,8 +123,11 @@ impl<'p> PlanSecrets<'p> {
             ChangeValues::Changes(changes) => {
                 for StatedChange { path, old, new, remote, .. } in changes {
                     let kind = path.keys().fold(NameKind::Plain, NameKind::member);
-                    for span in [old, new, remote] {
-                        self.search(*span, kind, "");
+                    let [old_text, new_text, remote_text] =
+                        [old, new, remote].map(|span| span.map(|span| self.plan.source.slice(span)));
+                    let has_drift = remote_text != old_text && remote_text != new_text;
+                    for span in [*old, *new, remote.filter(|_| has_drift)] {
+                        self.search(span, kind, "");
                     }
                 }
             }

@@ -1,6 +1,7 @@
 //! Finds the credentials and the copies of secrets in a value and in the documents embedded in it, and replaces them.
 
 use super::generated::{generated_words, is_base64};
+use super::searched::SearchedValues;
 use super::text::{FoundCredential, credentials, is_plain_text};
 use crate::secrets::memo::TextMemo;
 use crate::secrets::names::NameKind;
@@ -28,6 +29,9 @@ thread_local! {
 /// Locates known secrets in a text.
 type Copies<'s> = &'s dyn Fn(&str) -> Vec<Range<usize>>;
 
+/// Tells whether to search a list or an object whose name has this kind.
+type Selection<'s> = &'s mut dyn FnMut(NodeId, NameKind) -> bool;
+
 pub struct CredentialSearch<'s> {
     pub copies: Option<Copies<'s>>,
     /// Takes each credential and the kind of its name, and returns its placeholder. With `NameKind::Data`, the credential is JSON.
@@ -37,17 +41,25 @@ pub struct CredentialSearch<'s> {
 impl CredentialSearch<'_> {
     /// Returns the JSON of a value with placeholders, or `None` if it needs none. `kind` is that of its name.
     pub fn redacted(&mut self, document: &Document, node: NodeId, kind: NameKind) -> Option<String> {
-        self.value(document, node, kind, 0)
+        self.value(document, node, kind, 0, &mut |_, _| true)
     }
 
     /// Like [`Self::redacted`], for a value inside `depth` embedded documents.
-    fn value(&mut self, document: &Document, root: NodeId, kind: NameKind, depth: u32) -> Option<String> {
+    fn value(
+        &mut self,
+        document: &Document,
+        root: NodeId,
+        kind: NameKind,
+        depth: u32,
+        is_selected: Selection,
+    ) -> Option<String> {
         let mut edits = Vec::new();
         let mut pending = vec![(root, kind)];
 
         while let Some((node, kind)) = pending.pop() {
             let replacement = match document.kind(node) {
                 NodeKind::String if pulumi_value::is_unknown(document, node) => None,
+                NodeKind::Map | NodeKind::List if !is_selected(node, kind) => None,
                 _ if is_empty(document, node) => None,
                 _ if kind == NameKind::Data
                     || pulumi_value::is_declared_secret(document, node)
@@ -148,7 +160,7 @@ impl CredentialSearch<'_> {
             return Some((self.replace)(text, NameKind::Related).to_owned());
         }
 
-        match self.value(parsed, parsed.root(), NameKind::Plain, depth + 1) {
+        match self.value(parsed, parsed.root(), NameKind::Plain, depth + 1, &mut |_, _| true) {
             Some(json) => {
                 let words = generated_words(&json).into_iter().map(|word| (word, NameKind::Related));
                 Some(self.replaced(&json, words.collect()))
@@ -176,12 +188,31 @@ impl CredentialSearch<'_> {
 
 /// Lists the credentials in a value, each with the kind of its name.
 pub fn credentials_in(document: &Document, node: NodeId, kind: NameKind) -> Vec<(String, NameKind)> {
+    selected_credentials(document, node, kind, &mut |_, _| true)
+}
+
+/// The same, apart from those in a copy of a value that is already `searched`.
+pub fn unseen_credentials_in<'d>(
+    value: Cursor<'d>,
+    kind: NameKind,
+    searched: &mut SearchedValues<'d>,
+) -> Vec<(String, NameKind)> {
+    let (document, node) = value.location();
+    selected_credentials(document, node, kind, &mut |node, kind| searched.insert(document.raw(node), kind))
+}
+
+fn selected_credentials(
+    document: &Document,
+    node: NodeId,
+    kind: NameKind,
+    is_selected: Selection,
+) -> Vec<(String, NameKind)> {
     let mut found = Vec::new();
     let replace = &mut |credential: &str, kind| {
         found.push((credential.to_owned(), kind));
         ""
     };
-    CredentialSearch { copies: None, replace }.redacted(document, node, kind);
+    CredentialSearch { copies: None, replace }.value(document, node, kind, 0, is_selected);
     found
 }
 

@@ -202,3 +202,21 @@ test.each([
   const texts = review(log).diagnostics.flatMap(({ message, notes }) => [message, ...notes]);
   expect(texts).toContainEqual(expect.stringContaining(shown));
 });
+
+describe("a large block that both documents have", () => {
+  const PASSWORD = "Maple7Harbor42x";
+  const padding = "a b ".repeat(100);
+  const hasCopy = (old: object, now: object) =>
+    JSON.stringify(compare({ ...old, note: "" }, { ...now, note: `use ${PASSWORD}` })).includes(PASSWORD);
+
+  test("gives its secrets", () => {
+    const block = { password: PASSWORD, padding };
+    expect(hasCopy({ block }, { block })).toBe(false);
+  });
+
+  test("is searched again if only its old name is a secret's", () => {
+    const block = { shop: PASSWORD, padding };
+    expect(hasCopy({ credentials: block }, { labels: block })).toBe(false);
+    expect(hasCopy({ tags: block }, { labels: block })).toBe(true);
+  });
+});
