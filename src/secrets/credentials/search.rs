@@ -30,7 +30,7 @@ thread_local! {
 type Copies<'s> = &'s dyn Fn(&str) -> Vec<Range<usize>>;
 
 /// Tells whether to search a list or an object whose name has this kind.
-type Selection<'s> = &'s mut dyn FnMut(NodeId, NameKind) -> bool;
+type ContainerTest<'s> = &'s mut dyn FnMut(NodeId, NameKind) -> bool;
 
 pub struct CredentialSearch<'s> {
     pub copies: Option<Copies<'s>>,
@@ -51,7 +51,7 @@ impl CredentialSearch<'_> {
         root: NodeId,
         kind: NameKind,
         depth: u32,
-        is_selected: Selection,
+        is_selected: ContainerTest,
     ) -> Option<String> {
         let mut edits = Vec::new();
         let mut pending = vec![(root, kind)];
@@ -205,7 +205,7 @@ fn selected_credentials(
     document: &Document,
     node: NodeId,
     kind: NameKind,
-    is_selected: Selection,
+    is_selected: ContainerTest,
 ) -> Vec<(String, NameKind)> {
     let mut found = Vec::new();
     let replace = &mut |credential: &str, kind| {

@@ -132,7 +132,6 @@ describe("a replacement without its steps", () => {
     ["JSON that deletes first", () => preview([step("replace", DELETED_FIRST)]), "undecided"],
     ["JSON without an order", () => preview([step("replace")]), "undecided"],
     ["JSON that creates first", () => preview([step("replace", CREATED_FIRST)]), "passed"],
-    ["JSON of an external resource", () => preview([step("replace", { external: true })]), "passed"],
     ["JSON with the steps", () => preview(STEPS.map((op) => step(op))), "passed"],
     ["--diff", () => review(blocks("replace")), "undecided"],
     ["--diff with the steps", () => review(blocks(...STEPS)), "passed"],
@@ -148,6 +147,11 @@ describe("a replacement without its steps", () => {
       expect(report.includes("--show-replacement-steps")).toBe(result === "undecided");
       expect(/No known (?:stateful|data loss)/.test(report)).toBe(result === "passed");
     }
+  });
+
+  test("an external resource is never deleted first", () => {
+    const plan = preview([step("replace", { external: true })]);
+    expect([resultOf(plan, "delete"), resultOf(plan, "data-loss")]).toEqual(["passed", "passed"]);
   });
 });
 

@@ -114,7 +114,8 @@ describe.each(PROVIDER_LANGUAGES)("in $language", ({ generate, preview }) => {
   });
 
   test("a rule is checked inside a wrapper", async () => {
-    const [old, now] = [ONE, TWO].map((disk) => ({ id: 1, size: 1, disks: [disk] })) as [Props, Props];
+    const old: Props = { id: 1, size: 1, disks: [ONE] };
+    const now: Props = { ...old, disks: [TWO] };
     const rules = { "*": { "disks.0.type": "immutable" } };
     const source = generate(rules, compare({ Table: old }, now, { facts }));
     const previews = [old, now].map((news) => ({ olds: applied(old, { Table: old }), news }));
