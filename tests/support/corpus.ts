@@ -6,6 +6,9 @@ import { gunzipSync } from "node:zlib";
 
 const COMMITTED = join(import.meta.dirname, "..", "corpus");
 
+/** The JSON files beside the plans that are not plans. */
+const EXPECTED_RESULTS = ["expectations.json", "truth.json"];
+
 /** The folder of third-party data. Tests that read it are registered only if it is set. */
 export const EXTERNAL_CORPUS = externalCorpus();
 
@@ -43,8 +46,9 @@ export function plansIn(folder: string): string[] {
     .filter(existsSync);
   const files = directories.flatMap((directory) => readdirSync(directory));
 
-  const names = files.map((file) => `${folder}/${file.replace(/\.gz$/, "")}`);
-  return [...new Set(names)].filter((name) => name.endsWith(".json") && !name.endsWith("/expectations.json"));
+  const names = new Set(files.map((file) => file.replace(/\.gz$/, "")));
+  const plans = [...names].filter((name) => name.endsWith(".json") && !EXPECTED_RESULTS.includes(name));
+  return plans.map((name) => `${folder}/${name}`);
 }
 
 /** The recorded Pulumi previews of the external corpus, if there is one. */

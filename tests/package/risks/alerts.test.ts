@@ -51,7 +51,7 @@ const OTHERS = [
   ...(["update", "delete"] as const).flatMap((action) =>
     Object.entries(planFormats(action)).map(([format, text]) => ({ name: `${format}, ${action}`, text })),
   ),
-  ...sample(plansIn("terraform-aws").filter((name) => !name.endsWith("truth.json"))).map((name) => ({
+  ...sample(plansIn("terraform-aws")).map((name) => ({
     name,
     text: readPlan(name),
   })),
