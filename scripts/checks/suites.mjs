@@ -26,13 +26,17 @@ function runsInDevelopment(source) {
   return !hasFileTag(source, "browser") || hasTag(source, "journey") || hasTag(source, "smoke");
 }
 
+/** The exports of tests/support/corpus.ts that give a file more to test if WHYREPLACE_CORPUS is set. */
+const READS_EXTERNAL_CORPUS = /\b(?:EXTERNAL_CORPUS|externalPreviews|isAvailable|plansIn)\b/;
+
 /**
  * The release suite runs these files whole.
  * @param {string} source
  */
 function runsInRelease(source) {
   const isSampled = source.includes('/sampling.js"');
-  return isSampled || ["slow", "browser", "smoke"].some((tag) => hasTag(source, tag));
+  const isTagged = ["slow", "browser", "smoke"].some((tag) => hasTag(source, tag));
+  return isSampled || isTagged || READS_EXTERNAL_CORPUS.test(source);
 }
 
 /**
