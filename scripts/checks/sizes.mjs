@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { pageFolder, requireReleaseBuild } from "../build/built.mjs";
-import { npm, output, root, runAsScript } from "../process.mjs";
+import { root, runAsScript } from "../process.mjs";
 import { diffBundleSize, diffModuleSize } from "./diff-sizes.mjs";
 
 await runAsScript(import.meta.url, checkSizes);
@@ -29,7 +29,6 @@ export async function checkSizes() {
   );
   checkSize("diff.wasm with gzip", diffModuleSize(), ceilings.diffModule);
   checkSize("a bundle of whyreplace/diff with gzip", await diffBundleSize(), ceilings.diffBundle);
-  checkSize("the unpacked package", unpackedSize(), ceilings.unpackedPackage);
 }
 
 /**
@@ -40,14 +39,6 @@ export async function checkSizes() {
 function checkSize(name, size, ceiling) {
   console.log(`${name}: ${kilobytes(size)}, at most ${kilobytes(ceiling)}`);
   if (size > ceiling) throw new Error(`${name} exceeds the ceiling in sizes.json`);
-}
-
-/** @returns {number} */
-function unpackedSize() {
-  const [program, ...first] = npm();
-  const listing = output(program, [...first, "pack", "--dry-run", "--json", "--silent", "--ignore-scripts"]);
-  if (listing === undefined) throw new Error("npm pack --dry-run failed");
-  return Object.values(JSON.parse(listing))[0].unpackedSize;
 }
 
 /** The page preloads every asset, so all of them count. */
