@@ -1,8 +1,8 @@
 // @ts-check
 // The parts of the GitHub and GitLab comment APIs that work the same way.
 
-import { setTimeout as sleep } from "node:timers/promises";
 import { commentMarker } from "whyreplace";
+import { commentToReplace, isOfOtherJob, originLine, shares } from "./ownership.mjs";
 import { fetchWithProxy } from "./proxy.mjs";
 import { RequestError, responseError, withRetries } from "./retry.mjs";
 
@@ -14,28 +14,32 @@ import { RequestError, responseError, withRetries } from "./retry.mjs";
  * @property {(id: number) => [method: string, path: string]} edit
  * @property {(comment: Comment) => boolean} isOwn
  * @property {string} stepMarker Marks this step's comment if it has no title.
+ * @property {import("./ownership.mjs").Origin} origin Tells it from others with that marker.
  */
 
 const PAGE_SIZE = 100;
 const TIMEOUT_MS = 30_000;
 /** The marker of an untitled report. A comment that still has it belongs to no step. */
 const UNTITLED = commentMarker();
-/** The time for a parallel job to finish adopting the same comment. */
-const ADOPTION_WAIT_MS = 2000;
+/** The time for a parallel job to finish replacing the same comment. */
+const RIVAL_WAIT_MS = 2000;
+
+/** @type {(marker: string) => (comment: Comment) => boolean} */
+const startsWith = (marker) => (comment) => comment.body?.startsWith(marker) === true;
 
 export class CommentApi {
   /**
    * @param {string} baseUrl
    * @param {string} token
-   * @param {NodeJS.ProcessEnv} env Names the proxy, if any.
+   * @param {import("./host.mjs").Host} host Its environment names the proxy, if any.
    * @param {string} [tokenName] What an error calls the token.
    */
-  constructor(baseUrl, token, env, tokenName = "the token") {
+  constructor(baseUrl, token, host, tokenName = "the token") {
     // fetch() would quote an invalid header value in its error.
     if (!/^[!-~]+$/.test(token)) throw new Error(`${tokenName} is missing or malformed`);
     this.baseUrl = baseUrl;
     this.token = token;
-    this.env = env;
+    this.host = host;
   }
 
   /**
@@ -57,56 +61,78 @@ export class CommentApi {
    * @param {Thread} thread
    * @param {string} body
    * @param {{ updateOnly?: boolean }} [options] With `updateOnly`, no comment is created.
-   * @returns {Promise<void>}
+   * @returns {Promise<{ isShared: boolean }>} Whether another job or step has a comment with the step's marker.
    */
   async publish(thread, body, { updateOnly = false } = {}) {
-    const isUntitled = body.startsWith(UNTITLED);
-    const text = isUntitled ? body.replace(UNTITLED, thread.stepMarker) : body;
-    const marker = text.slice(0, text.indexOf("\n"));
+    if (body.startsWith(UNTITLED)) return this.#publishUntitled(thread, body, updateOnly);
 
     // Each attempt searches again, because a failed POST may have created the comment.
-    const write = async () => {
-      const previous = await this.#findPrevious(thread, marker, isUntitled);
-      if (!previous && updateOnly) return undefined;
-      const [method, path] = previous ? thread.edit(previous.id) : ["POST", thread.path];
-      await this.#request(method, path, text);
-      return previous;
-    };
-    const replaced = await withRetries(write);
-
-    // Parallel jobs can adopt the same comment, and the last one keeps it. Write again, so that the others get
-    // comments of their own.
-    if (replaced?.body?.startsWith(UNTITLED)) {
-      await sleep(ADOPTION_WAIT_MS);
-      await withRetries(write);
-    }
+    const marker = body.slice(0, body.indexOf("\n"));
+    await withRetries(async () => {
+      const previous = (await this.#ownComments(thread)).find(startsWith(marker));
+      if (previous || !updateOnly) await this.#write(thread, previous, body);
+    });
+    return { isShared: false };
   }
 
   /**
-   * Finds the comment that starts with `marker`, or else the first one that can be adopted.
    * @param {Thread} thread
-   * @param {string} marker
-   * @param {boolean} mayAdopt
-   * @returns {Promise<Comment | undefined>}
+   * @param {string} body
+   * @param {boolean} updateOnly
+   * @returns {Promise<{ isShared: boolean }>}
    */
-  async #findPrevious({ path, isOwn }, marker, mayAdopt) {
-    /** @type {Comment | undefined} */
-    let adoptable;
-    /** @type {Set<number>} */
-    const seen = new Set();
+  async #publishUntitled(thread, body, updateOnly) {
+    const { stepMarker, origin } = thread;
+    const text = body.replace(UNTITLED, `${stepMarker}\n${originLine(origin)}`);
+
+    const write = async () => {
+      const comments = await this.#ownComments(thread);
+      const marked = comments.filter(startsWith(stepMarker));
+      const previous = commentToReplace(marked, origin) ?? comments.find(startsWith(UNTITLED));
+      const isDone = previous ? shares(previous, origin, "writer") : updateOnly;
+      if (!isDone) await this.#write(thread, previous, text);
+      return { id: previous?.id, isShared: marked.some((comment) => isOfOtherJob(comment, origin)) };
+    };
+
+    // Parallel jobs can replace the same comment, and the last one keeps it. Look again, so that the others get
+    // comments of their own.
+    let written = await withRetries(write);
+    while (written.id !== undefined) {
+      await this.host.sleep(RIVAL_WAIT_MS);
+      const { id } = written;
+      written = await withRetries(write);
+      if (written.id === id) break;
+    }
+    return { isShared: written.isShared };
+  }
+
+  /**
+   * @param {Thread} thread
+   * @param {Comment | undefined} previous
+   * @param {string} text
+   * @returns {Promise<unknown>}
+   */
+  #write(thread, previous, text) {
+    const [method, path] = previous ? thread.edit(previous.id) : ["POST", thread.path];
+    return this.#request(method, path, text);
+  }
+
+  /**
+   * @param {Thread} thread
+   * @returns {Promise<Comment[]>}
+   */
+  async #ownComments({ path, isOwn }) {
+    /** @type {Map<number, Comment>} */
+    const seen = new Map();
     for (let page = 1; ; page++) {
       const comments = /** @type {Comment[]} */ (
         await this.get(`${path}?per_page=${PAGE_SIZE}&page=${page}`)
       );
-      const own = comments.filter(isOwn);
-      const found = own.find(({ body }) => body?.startsWith(marker));
-      if (found) return found;
-      if (mayAdopt) adoptable ??= own.find(({ body }) => body?.startsWith(UNTITLED));
 
       // GitLab filters notes after paging, so a short page is not necessarily the last. Gitea ignores `page`,
       // so its last page is not followed by an empty one.
-      if (comments.every(({ id }) => seen.has(id))) return adoptable;
-      for (const { id } of comments) seen.add(id);
+      if (comments.every(({ id }) => seen.has(id))) return [...seen.values()].filter(isOwn);
+      for (const comment of comments) seen.set(comment.id, comment);
     }
   }
 
@@ -132,7 +158,7 @@ export class CommentApi {
       body: body === undefined ? null : JSON.stringify({ body }),
       signal: AbortSignal.timeout(TIMEOUT_MS),
     };
-    const response = await fetchWithProxy(new URL(this.baseUrl + path), request, this.env).catch(failed);
+    const response = await fetchWithProxy(new URL(this.baseUrl + path), request, this.host.env).catch(failed);
     const text = await response.text().catch(failed);
     if (!response.ok) throw responseError(`${method} ${path}`, response, text);
     try {

@@ -6,6 +6,7 @@ import { dirname } from "node:path";
 import { CommentApi } from "./comments.mjs";
 import { footer } from "./footer.mjs";
 import { stepMarker } from "./marker.mjs";
+import { originOf } from "./ownership.mjs";
 import { createReport, logLine } from "./report.mjs";
 import { RequestError } from "./retry.mjs";
 
@@ -14,6 +15,8 @@ const MAX_ANNOTATION = 4000;
 const COUNTS = ["create", "update", "replace", "delete", "import", "move", "forget", "data-loss", "stateful"];
 const NO_REPORT =
   "<!doctype html>\n<title>whyreplace</title>\n<p>whyreplace could not check this plan. See the job log.</p>\n";
+const SHARED_MARKER =
+  "Another job or step comments under the same name. Set `title` to keep their comments apart, also if one is run again.";
 const STALE = `
 > [!WARNING]
 > The pull request comment could not be updated. Any earlier comment is stale; this summary is current.
@@ -56,7 +59,7 @@ export async function runAction(host) {
   if (withHtml) writeHtml(host, report);
 
   if (input(host, "comment").toLowerCase() !== "false") {
-    await comment(host, body, report.isEmpty).catch((error) => {
+    await comment(host, body, report).catch((error) => {
       annotate(
         host,
         "warning",
@@ -168,13 +171,13 @@ function cliArguments(host) {
 /**
  * @param {Host} host
  * @param {string} body
- * @param {boolean} isEmpty
+ * @param {CiReport} report
  * @returns {Promise<void>}
  */
-async function comment(host, body, isEmpty) {
+async function comment(host, body, report) {
   const number = pullRequestNumber(host);
   if (number === undefined) return;
-  const api = new CommentApi(variable(host, "GITHUB_API_URL"), input(host, "token"), host.env);
+  const api = new CommentApi(variable(host, "GITHUB_API_URL"), input(host, "token"), host);
   const issues = `/repos/${variable(host, "GITHUB_REPOSITORY")}/issues`;
   const account = await api.account().catch((error) => {
     // Workflow and app tokens cannot look up their own account. They comment as a bot.
@@ -182,16 +185,24 @@ async function comment(host, body, isEmpty) {
     // After any other failure, guessing the author could add a second comment.
     throw error;
   });
-  await api.publish(
+  const { isShared } = await api.publish(
     {
       path: `${issues}/${number}/comments`,
       edit: (id) => ["PATCH", `${issues}/comments/${id}`],
       isOwn: ({ user }) => (account ? user?.id === account.id : user?.type === "Bot"),
       stepMarker: stepMarker(stepNames(host), variable(host, "GITHUB_WORKSPACE")),
+      origin: originOf({
+        paths: [...inputList(host, "baseline"), ...inputList(host, "plan")],
+        report: report.body,
+        commit: variable(host, "GITHUB_SHA"),
+        run: variable(host, "GITHUB_RUN_ID"),
+        attempt: variable(host, "GITHUB_RUN_ATTEMPT"),
+      }),
     },
     body,
-    { updateOnly: isEmpty && input(host, "skip-empty").toLowerCase() === "true" },
+    { updateOnly: report.isEmpty && input(host, "skip-empty").toLowerCase() === "true" },
   );
+  if (isShared) annotate(host, "notice", SHARED_MARKER);
 }
 
 /**

@@ -2,6 +2,7 @@
 // The environment of an integration. Tests supply one that starts no process.
 
 import { spawnSync } from "node:child_process";
+import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 
 const CLI = fileURLToPath(new URL("../dist/package/cli.js", import.meta.url));
@@ -11,6 +12,7 @@ const CLI = fileURLToPath(new URL("../dist/package/cli.js", import.meta.url));
  * @property {NodeJS.ProcessEnv} env
  * @property {{ write(text: string): unknown }} stdout
  * @property {{ write(text: string): unknown }} stderr
+ * @property {(milliseconds: number) => Promise<unknown>} sleep
  * @property {(args: string[], env: NodeJS.ProcessEnv) => { status: number | null, stdout: string, stderr: string }} runCli
  */
 
@@ -22,6 +24,7 @@ export const PROCESS_HOST = {
   env: process.env,
   stdout: process.stdout,
   stderr: process.stderr,
+  sleep,
   runCli: (args, env) =>
     spawnSync(process.execPath, [CLI, ...args], {
       encoding: "utf8",

@@ -19,5 +19,8 @@ export function stepMarker(names, checkout = "") {
   // The working directory has its symbolic links resolved, so the checkout needs that too.
   const directory = relative(existsSync(checkout) ? realpathSync(checkout) : checkout, process.cwd());
   const identity = JSON.stringify([...names, directory]).replace(COMMIT_HASH, "");
-  return `<!-- whyreplace step ${createHash("sha256").update(identity).digest("hex").slice(0, 16)} -->`;
+  return `<!-- whyreplace step ${digest(identity)} -->`;
 }
+
+/** @type {(text: string) => string} */
+export const digest = (text) => createHash("sha256").update(text).digest("hex").slice(0, 16);

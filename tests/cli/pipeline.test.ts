@@ -171,7 +171,8 @@ describe.each(Object.entries({ github, gitlab }))("%s", (_, report) => {
 
   test("retries server errors without adding a second comment", async () => {
     faults.push("user", "GET", "POST", "after POST", report === github ? "PATCH" : "PUT");
-    expect((await report("loss.json", { token: "personal" })).log).not.toMatch(/could not comment/i);
+    for (const plan of ["loss.json", "safe.json"])
+      expect((await report(plan, { token: "personal" })).log).not.toMatch(/could not comment/i);
     expect([faults, comments.length]).toEqual([[], 1]);
   });
 
@@ -188,6 +189,110 @@ describe.each(Object.entries({ github, gitlab }))("%s", (_, report) => {
       status,
       log: expect.stringContaining("HTTP 403 (Read-only ##\\u005btoken])"),
     });
+  });
+});
+
+/** The variables of one of several jobs with one marker. On GitLab, each is in a child pipeline. */
+const sharedJob = (job: number, push: number, attempt = 1) => ({
+  GITHUB_RUN_ID: `${push}`,
+  GITHUB_RUN_ATTEMPT: `${attempt}`,
+  CI_PIPELINE_SOURCE: "parent_pipeline",
+  CI_COMMIT_SHA: `${push}`.repeat(40),
+  CI_PIPELINE_ID: `${push}${job}`,
+  CI_JOB_ID: `${push}${job}${attempt}`,
+});
+const [PROD, DEV] = [1, 2];
+const RESULTS = { "loss.json": "Data loss", "safe.json": "aws_iam_role", "empty.json": "No changes" };
+const results = () =>
+  comments.map(({ body }) => Object.entries(RESULTS).find(([, text]) => body.includes(text))?.[0]);
+
+describe.each(Object.entries({ github, gitlab }))("%s: jobs with one marker", (_, report) => {
+  const check = (plan: keyof typeof RESULTS, path: string, env: object, flags: string[] = []) => {
+    writeFileSync(join(cwd, path), FILES[plan]);
+    const options = { env: { ...env, INPUT_SKIP_EMPTY: `${flags.length > 0}` }, flags };
+    return report(path, options);
+  };
+
+  test.each<[string, (job: number, push: number) => string]>([
+    ["their own paths", (job) => `plan-${job}.json`],
+    ["one path", () => "plan.json"],
+    ["new paths for each push", (job, push) => `plan-${job}-${push}.json`],
+  ])("keep one comment each with %s, over three pushes and a re-run", async (_, path) => {
+    const first = await check("loss.json", path(PROD, 1), sharedJob(PROD, 1));
+    const second = await check("empty.json", path(DEV, 1), sharedJob(DEV, 1));
+    expect(results()).toEqual(["loss.json", "empty.json"]);
+    expect([first, second].map(({ log }) => /title.* apart/.test(log))).toEqual([false, true]);
+
+    await check("safe.json", path(DEV, 2), sharedJob(DEV, 2));
+    await check("empty.json", path(PROD, 2), sharedJob(PROD, 2));
+    expect(results().sort()).toEqual(["empty.json", "safe.json"]);
+
+    await check("loss.json", path(PROD, 3), sharedJob(PROD, 3));
+    await check("safe.json", path(DEV, 3), sharedJob(DEV, 3));
+    await check("safe.json", path(DEV, 3), sharedJob(DEV, 3, 2));
+    expect(results().sort()).toEqual(["loss.json", "safe.json"]);
+  });
+
+  test("find their comments by path, in any order", async () => {
+    await check("loss.json", "prod.json", sharedJob(PROD, 1));
+    await check("empty.json", "dev.json", sharedJob(DEV, 1));
+    await check("safe.json", "dev.json", sharedJob(DEV, 2));
+    expect(results()).toEqual(["loss.json", "safe.json"]);
+  });
+
+  test("keep a warning if a job without a comment is run again", async () => {
+    await check("loss.json", "prod.json", sharedJob(PROD, 1));
+    await check("empty.json", "dev.json", sharedJob(DEV, 1), ["--skip-empty"]);
+    await check("empty.json", "dev.json", sharedJob(DEV, 1, 2), ["--skip-empty"]);
+    expect(results()).toEqual(["loss.json"]);
+  });
+
+  test("replace their own warning if they are run again", async () => {
+    await check("loss.json", "prod.json", sharedJob(PROD, 1));
+    await check("empty.json", "prod.json", sharedJob(PROD, 1, 2));
+    expect(results()).toEqual(["empty.json"]);
+  });
+
+  test("include two commands of one job", async () => {
+    await check("loss.json", "plan.json", sharedJob(PROD, 1));
+    await check("empty.json", "plan.json", sharedJob(PROD, 1));
+    expect(results()).toEqual(["loss.json", "empty.json"]);
+  });
+
+  test("find a comment that has only the marker", async () => {
+    await check("safe.json", "plan.json", sharedJob(PROD, 1));
+    for (const comment of comments) comment.body = comment.body.replace(/\n.*/, "");
+    await check("loss.json", "plan.json", sharedJob(PROD, 2));
+    expect(results()).toEqual(["loss.json"]);
+  });
+
+  test("post again if a parallel job replaces the same comment", async () => {
+    await check("empty.json", "plan.json", sharedJob(DEV, 2));
+    const rival = comments.pop()?.body;
+    await check("safe.json", "plan.json", sharedJob(PROD, 1));
+    afterEdit = () => Object.assign(comments[0] ?? {}, { body: rival });
+    await check("loss.json", "plan.json", sharedJob(PROD, 2));
+    expect(results()).toEqual(["empty.json", "loss.json"]);
+  });
+
+  test("post no second comment after a POST that failed late", async () => {
+    faults.push("after POST");
+    await check("loss.json", "plan.json", sharedJob(PROD, 1));
+    expect(results()).toEqual(["loss.json"]);
+  });
+});
+
+describe("another GitLab pipeline for the same commit", () => {
+  test.each<[string, string, (pipeline: number) => object]>([
+    ["that is no child", "safe.json", () => ({ CI_PIPELINE_SOURCE: "merge_request_event" })],
+    ["of another parent", "safe.json", (pipeline) => ({ CI_UPSTREAM_PIPELINE_ID: `${pipeline}` })],
+    ["with the same report", "loss.json", () => ({})],
+  ])("%s updates the note", async (_, plan, variables) => {
+    for (const [pipeline, content] of ["loss.json", plan].entries()) {
+      writeFileSync(join(cwd, "plan.json"), read(content));
+      await gitlab("plan.json", { env: { ...sharedJob(pipeline, 1), ...variables(pipeline) } });
+    }
+    expect(results()).toEqual([plan]);
   });
 });
 
@@ -352,7 +457,9 @@ test("the comment links to the run, and names only the planned commit", async ()
   const env = { GITHUB_SERVER_URL: api, GITHUB_RUN_ID: "5", GITHUB_SHA: merge };
   await github("safe.json", { env: { ...env, GITHUB_EVENT_NAME: "pull_request" } });
   expect(comments[0]?.body).toContain(`${head} · [View the run](${api}/o/r/actions/runs/5)`);
-  await github("safe.json", { env: { ...env, GITHUB_EVENT_NAME: "pull_request_target" } });
+  await github("safe.json", {
+    env: { ...env, GITHUB_RUN_ID: "6", GITHUB_EVENT_NAME: "pull_request_target" },
+  });
   expect(comments[0]?.body).toContain("<sub>[View the run]");
   await gitlab("safe.json", {
     env: { CI_JOB_URL: `${api}/jobs/5`, CI_COMMIT_SHA: merge, CI_MERGE_REQUEST_SOURCE_BRANCH_SHA: head },

@@ -21,6 +21,7 @@ export const inProcess: Launcher = async (script, args, { cwd, env }) => {
     env,
     stdout: { write: (text) => stdout.push(text) },
     stderr: { write: (text) => stderr.push(text) },
+    sleep: async () => {},
     runCli: (args, env) => runCliIn(cwd, args, { env }),
   };
 
