@@ -2,7 +2,9 @@
 
 use super::attributes::{ResourceSettings, Setting};
 use super::expiry::expires_more;
-use super::object_expiry::{LifecycleRule, changed_rules, earlier_expiry, rules_of};
+use super::object_expiry::{
+    EarlierExpiry, LifecycleRule, ObjectVersion, changed_rules, earlier_expiry, rules_of,
+};
 use super::update::{expiry_stake, stake_of, update_stake};
 use crate::plan::trace::{ChangeId, ReviewedPlan};
 use crate::providers::stateful::{Category, LossTrigger, LossyUpdate, ResourceType};
@@ -68,12 +70,13 @@ impl LifecyclePolicy<'_> {
 
     fn objects_at_stake(&self) -> Option<(DataLoss, Stake)> {
         let expiry = self.earlier_expiry()?;
-        let is_shown = !matches!(expiry, Setting::Listed | Setting::Unlisted);
-        let loss = if is_shown { DataLoss::Yes } else { DataLoss::Possible };
+        let is_shown = !matches!(expiry.when, Setting::Listed | Setting::Unlisted);
+        let loss =
+            if is_shown && expiry.of == ObjectVersion::Current { DataLoss::Yes } else { DataLoss::Possible };
         Some((loss, expiry_stake(self.category, self.update, &expiry)))
     }
 
-    fn earlier_expiry(&self) -> Option<Setting> {
+    fn earlier_expiry(&self) -> Option<EarlierExpiry> {
         let (plan, settings, property) = (self.plan, self.settings_of(self.id), &self.update.property);
         if self.action == Action::Replace {
             let is_replaced = |bucket| plan.happens(bucket) == Action::Replace;
@@ -93,7 +96,7 @@ impl LifecyclePolicy<'_> {
                 return None;
             }
             if new.is_empty() {
-                return Some(Setting::Listed);
+                return Some(EarlierExpiry { of: ObjectVersion::Current, when: Setting::Listed });
             }
         }
 

@@ -1,7 +1,7 @@
 //! Detects in-place updates that delete data, such as a shorter retention period or a removed inline child.
 
 use super::attributes::{ResourceSettings, Setting};
-use super::object_expiry::{changed_rules, earlier_expiry};
+use super::object_expiry::{EarlierExpiry, ObjectVersion, changed_rules, earlier_expiry};
 use super::{ddl, expiry};
 use crate::providers::stateful::{Category, LossTrigger, LossyUpdate};
 use crate::schema::{Ending, HoldsData, Stake};
@@ -12,6 +12,8 @@ const WORST_CASE: &str = "That is the worst case: the setting is sensitive or kn
 const UNPRINTED_VALUE: &str = "That happens only with some values, and the input does not show them";
 
 const HIDDEN_SETTING: &str = "That is the worst case: it depends on a setting that the input does not show";
+
+const PREVIOUS_VERSIONS: &str = "any previous versions that the lifecycle rule now expires";
 
 pub fn update_stake(
     category: &'static Category,
@@ -96,7 +98,7 @@ fn object_expiry_stake(
     let expiry = earlier_expiry(&old, &new)?;
 
     // A masked filter is never known to equal another, so rely on the plan's list of changed attributes.
-    let may_be_equal = old == new || expiry.is_undetermined();
+    let may_be_equal = old == new || expiry.when.is_undetermined();
     let is_unchanged = may_be_equal && settings.is_stated_unchanged(&update.property);
     if is_unchanged || settings.is_left_to_cloud_control(&update.property) {
         return None;
@@ -105,14 +107,23 @@ fn object_expiry_stake(
 }
 
 /// The objects that a lifecycle rule deletes, with a note if the input does not show that rule's `expiry`.
-pub fn expiry_stake(category: &'static Category, update: &'static LossyUpdate, expiry: &Setting) -> Stake {
-    let note = match expiry {
+pub fn expiry_stake(
+    category: &'static Category,
+    update: &'static LossyUpdate,
+    expiry: &EarlierExpiry,
+) -> Stake {
+    let note = match expiry.when {
         Setting::Visible(_) => None,
         Setting::Listed => Some(UNPRINTED_VALUE),
         Setting::Hidden | Setting::Unlisted => Some(HIDDEN_SETTING),
         Setting::Sensitive(_) | Setting::Expression(_) | Setting::Unknown => Some(WORST_CASE),
     };
-    Stake { note: note.map(str::to_owned), ..stake_of(category, update) }
+
+    let stake = Stake { note: note.map(str::to_owned), ..stake_of(category, update) };
+    match expiry.of {
+        ObjectVersion::Current => stake,
+        ObjectVersion::Previous => Stake { holds_data: HoldsData::Perhaps, lost: PREVIOUS_VERSIONS, ..stake },
+    }
 }
 
 /// How much the input shows about the setting of a lossy update.

@@ -1,7 +1,8 @@
-// Expiring a bucket's current objects sooner, or for the first time, is data loss.
+// Expiring a bucket's current objects sooner, or for the first time, is data loss. For previous versions, it is a possible loss.
 
 import { describe, expect, test } from "vitest";
-import { gate, type Plan, review } from "whyreplace";
+import { gate, type Plan, review, reviewTemplates } from "whyreplace";
+import { schemas } from "whyreplace/cloudformation-schemas";
 
 const CONFIGURATION = "aws_s3_bucket_lifecycle_configuration";
 
@@ -132,6 +133,136 @@ test.each([
   [0, true],
 ])("Azure's period of %d", (days, isLoss) => {
   expect(losesData(edit("azurerm_storage_management_policy", "rule", [], [azure(days)]))).toBe(isLoss);
+});
+
+/** The grade of the first resource, which must not fail the gate. */
+function versionLoss(plan: Plan) {
+  expect(losesData(plan)).toBe(false);
+  return plan.resources[0]?.impact.dataLoss === "possible";
+}
+
+const bucketTemplate = (rule: object, environment = "prod") =>
+  JSON.stringify({
+    Parameters: { Stage: { Type: "String" }, Status: { Type: "String" } },
+    Conditions: { IsProd: { "Fn::Equals": [{ Ref: "Stage" }, environment] } },
+    Resources: {
+      Logs: { Type: "AWS::S3::Bucket", Properties: { LifecycleConfiguration: { Rules: [rule] } } },
+    },
+  });
+const templateEdit = (old: object, now: object, environment?: string) =>
+  reviewTemplates(bucketTemplate(old), bucketTemplate(now, environment), { schemas });
+
+describe("previous versions", () => {
+  const versions = (days: number, kept: number | null = null, prefix = "") =>
+    s3(null, prefix, {
+      noncurrent_version_expiration: [{ noncurrent_days: days, newer_noncurrent_versions: kept }],
+    });
+
+  test.each<Row>([
+    ["sooner", [versions(365)], [versions(1)], true],
+    ["later", [versions(1)], [versions(365)], false],
+    ["for the first time", [s3(30)], [s3(30), versions(90)], true],
+    ["never", [versions(7)], [], false],
+    ["fewer kept", [versions(7, 10)], [versions(7, 2)], true],
+    ["more kept", [versions(7, 2)], [versions(7, 10)], false],
+    ["a wider prefix", [versions(7, null, "a/")], [versions(7)], true],
+    ["a disabled rule", [versions(365)], [{ ...versions(1), status: "Disabled" }], false],
+  ])("S3: %s", (_, old, now, isLoss) => {
+    expect(versionLoss(edit(CONFIGURATION, "rule", old, now))).toBe(isLoss);
+  });
+
+  test.each<[string, string, (days: number) => object]>([
+    ["aws_s3_bucket", "lifecycle_rule", (days) => ({ noncurrent_version_expiration: [{ days }] })],
+    [
+      "digitalocean_spaces_bucket",
+      "lifecycle_rule",
+      (days) => ({ noncurrent_version_expiration: [{ days }] }),
+    ],
+    ["google_storage_bucket", "lifecycle_rule", (days) => gcs({ days_since_noncurrent_time: days })],
+    ["google_storage_bucket", "lifecycle_rule", (count) => gcs({ num_newer_versions: count })],
+    ["google_storage_bucket", "lifecycle_rule", (age) => gcs({ age, with_state: "ARCHIVED" })],
+    [
+      "azurerm_storage_management_policy",
+      "rule",
+      (days) => ({ actions: [{ version: [{ delete_after_days_since_creation: days }] }] }),
+    ],
+    [
+      "azurerm_storage_management_policy",
+      "rule",
+      (days) => ({ actions: [{ snapshot: [{ delete_after_days_since_creation_greater_than: days }] }] }),
+    ],
+  ])("%s %#", (type, property, rule) => {
+    const loss = (old: number, now: number) => versionLoss(edit(type, property, [rule(old)], [rule(now)]));
+    expect([loss(365, 1), loss(1, 365)]).toEqual([true, false]);
+  });
+
+  test.each<Row>([
+    ["no longer only live objects", [gcs({ age: 9, with_state: "LIVE" })], [gcs({ age: 9 })], true],
+    ["only archived objects", [gcs({ age: 9 })], [gcs({ age: 9, with_state: "ARCHIVED" })], false],
+    ["a storage class", [], [gcs({ num_newer_versions: 1 }, "SetStorageClass")], false],
+    [
+      "a later cutoff",
+      [gcs({ noncurrent_time_before: "2020-01-01" })],
+      [gcs({ noncurrent_time_before: "2025-01-01" })],
+      true,
+    ],
+  ])("Cloud Storage: %s", (_, old, now, isLoss) => {
+    expect(versionLoss(edit("google_storage_bucket", "lifecycle_rule", old, now))).toBe(isLoss);
+  });
+
+  test.each([
+    [1, true],
+    [365, false],
+  ])("a template that respells 365 days as %d", (NoncurrentDays, isLoss) => {
+    const old = { Status: "Enabled", NoncurrentVersionExpirationInDays: 365 };
+    const now = { Status: "Enabled", NoncurrentVersionExpiration: { NoncurrentDays } };
+    expect(versionLoss(templateEdit(old, now))).toBe(isLoss);
+  });
+
+  test("a new policy for an existing bucket", () => {
+    const created = change(`${CONFIGURATION}.a`, "create", null, { bucket: "logs", rule: [versions(7)] });
+    const bucket = change("aws_s3_bucket.a", "create", null, { bucket: "logs" });
+    expect([versionLoss(planOf(created)), versionLoss(planOf(created, bucket))]).toEqual([true, false]);
+  });
+
+  test.each([
+    ["~", "noncurrent_days = 365 -> 1", true],
+    ["~", "noncurrent_days = 1 -> 365", false],
+    ["~", "newer_noncurrent_versions = 10 -> 2", true],
+    ["-", "noncurrent_days = 7 -> null\n              - newer_noncurrent_versions = 3 -> null", false],
+  ])("plan text with %s %s", (sign, lines, isLoss) => {
+    const plan = review(`Terraform will perform the following actions:
+  # ${CONFIGURATION}.a will be updated in-place
+  ~ resource "${CONFIGURATION}" "a" {
+      ~ rule {
+            id = "a"
+          ${sign} noncurrent_version_expiration {
+              ${sign} ${lines}
+            }
+            # (2 unchanged blocks hidden)
+        }
+    }
+Plan: 0 to add, 1 to change, 0 to destroy.`);
+    expect(versionLoss(plan)).toBe(isLoss);
+  });
+});
+
+describe("a status that is an expression", () => {
+  const offInProd = { "Fn::If": ["IsProd", "Disabled", "Enabled"] };
+  const rule = (Status: unknown, ExpirationInDays = 7) => ({ Status, ExpirationInDays });
+
+  test.each<[string, object, object, boolean]>([
+    ["becomes Enabled", rule(offInProd), rule("Enabled"), true],
+    ["swaps its branches", rule(offInProd), rule({ "Fn::If": ["IsProd", "Enabled", "Disabled"] }), true],
+    ["was a parameter", rule({ Ref: "Status" }), rule("Enabled"), true],
+    ["becomes Disabled", rule(offInProd), rule("Disabled"), false],
+    ["was Enabled", rule("Enabled"), rule(offInProd), false],
+    ["stays, with a longer period", rule(offInProd), rule(offInProd, 30), false],
+  ])("%s", (_, old, now, isLoss) => expect(losesData(templateEdit(old, now))).toBe(isLoss));
+
+  test("has a condition that is edited", () => {
+    expect(losesData(templateEdit(rule(offInProd), rule(offInProd), "live"))).toBe(true);
+  });
 });
 
 describe("a policy of its own", () => {
