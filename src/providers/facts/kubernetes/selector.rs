@@ -4,8 +4,7 @@ use super::field::is_live_object;
 use json_diff::path::{Path, Step};
 use resource_diff::syntax::cursor::Cursor;
 
-const WORKLOADS: [&str; 6] =
-    ["DaemonSet", "Deployment", "Job", "ReplicaSet", "ReplicationController", "StatefulSet"];
+const WORKLOADS: [&str; 5] = ["DaemonSet", "Deployment", "Job", "ReplicaSet", "StatefulSet"];
 const SELECTOR: [&str; 2] = ["spec", "selector"];
 const POD_LABELS: [&str; 4] = ["spec", "template", "metadata", "labels"];
 
@@ -30,9 +29,9 @@ fn unmatched_keys(object: Cursor, has_all_labels: bool) -> Option<Vec<String>> {
         .map(|keys| keys.iter().try_fold(object, |value, key| value.get(key)).filter(|value| value.is_map()));
     let (selector, labels) = (selector?, labels?);
 
-    // The selector of a ReplicationController is a plain map. In the others, no member is a string.
-    let equalities = selector.members_of("matchLabels").chain(selector.members());
-    let equalities = equalities.filter_map(|(key, value)| Some((key, "In".to_owned(), vec![value.text()?])));
+    let equalities = selector
+        .members_of("matchLabels")
+        .filter_map(|(key, value)| Some((key, "In".to_owned(), vec![value.text()?])));
     let expressions = selector
         .elements_of("matchExpressions")
         .filter_map(|each| Some((each.text_of("key")?, each.text_of("operator")?, each.texts("values"))));
