@@ -249,6 +249,58 @@ describe("small plans", () => {
   });
 });
 
+describe("a module call that gains or loses its instance keys gets one block", () => {
+  /** The members of an instance, of which `marker` has no value that could pair it. */
+  const members = (instance: string, action: "delete" | "create", inner = "") =>
+    ["database", "queue", "marker[0]", "marker[1]"].map((name) => ({
+      address: `${instance}${inner}.terraform_data.${name}`,
+      action,
+      trigger: name.startsWith("marker") ? undefined : `shop-${name}`,
+    }));
+  type Member = ReturnType<typeof members>[number];
+
+  const asJson = (all: Member[]) =>
+    planOf(
+      all.map(({ address, action, trigger }) => ({
+        address,
+        actions: [action],
+        [action === "delete" ? "before" : "after"]: JSON.stringify({ triggers_replace: trigger }),
+        resource: { type: '"terraform_data"' },
+      })),
+    );
+  const asText = (all: Member[]) => {
+    const blocks = all.map(({ address, action, trigger }) => {
+      const [verb, sign, end] = action === "delete" ? ["destroyed", "-", " -> null"] : ["created", "+", ""];
+      const row = trigger ? `      ${sign} triggers_replace = "${trigger}"${end}\n` : "";
+      return `  # ${address} will be ${verb}\n  ${sign} resource "terraform_data" "a" {\n${row}    }\n`;
+    });
+    const heading = "Terraform will perform the following actions:";
+    return [heading, ...blocks, "Plan: 4 to add, 0 to change, 4 to destroy."].join("\n");
+  };
+
+  test.each([
+    ["module.shop", "module.shop[0]", ""],
+    ["module.shop[0]", "module.shop", ""],
+    ["module.shop", 'module.shop["eu"]', ""],
+    ["module.shop", "module.shop[0]", ".module.inner"],
+  ])("%s to %s%s", (from, to, inner) => {
+    const all = [...members(from, "delete", inner), ...members(to, "create", inner)];
+    expect([asJson(all), asText(all)].map((plan) => decide(plan).moves)).toEqual(
+      Array(2).fill([`${from} > ${to}`]),
+    );
+  });
+
+  test("also as a candidate, if two instances are alike", () => {
+    const created = ["module.shop[0]", "module.shop[1]"].flatMap((instance) => members(instance, "create"));
+    const report = review(asJson([...members("module.shop", "delete"), ...created]));
+    const snippets = JSON.stringify(report.resources.flatMap(({ fixes }) => fixes));
+    expect([decisionOf(report).moves, new Set(snippets.match(/from = [\w.]+/g))]).toEqual([
+      [],
+      new Set(["from = module.shop"]),
+    ]);
+  });
+});
+
 test("an object that two addresses destroy is not moved", () => {
   const listener = (name: string, port: number, id?: string): Planned => {
     const values = JSON.stringify({ id, port, load_balancer_arn: "arn:aws:elb:::lb/shop" });

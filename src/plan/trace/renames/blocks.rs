@@ -45,6 +45,11 @@ fn enclosing_moves(from: &str, to: &str) -> Vec<AddressMove> {
     moves
 }
 
+/// Whether a move follows a module call that gains or loses `count` or `for_each`.
+pub fn changes_repetition(AddressMove { from, to }: &AddressMove) -> bool {
+    without_last_key(from) == to || without_last_key(to) == from
+}
+
 pub fn without_last_key(address: &str) -> &str {
     let key = address_parts(address).last().map_or(0, |part| part.instance.len());
     &address[..address.len() - key]
@@ -172,24 +177,24 @@ impl<'o> Blocks<'o> {
 
     /// The objects under `from`, if all of them go to the same relative address under `to`, and nothing else does. Otherwise empty.
     /// `beside` is any change in the same stack.
-    fn covered(
-        &self,
-        matching: &Matching,
-        beside: &ResourceChange,
-        AddressMove { from, to }: &AddressMove,
-    ) -> Vec<ChangeId> {
+    fn covered(&self, matching: &Matching, beside: &ResourceChange, whole: &AddressMove) -> Vec<ChangeId> {
+        let AddressMove { from, to } = whole;
         let changes = self.objects.changes();
         let length = address_parts(from).len();
-        let objects = self.inside(beside, from).iter().copied();
-        let objects: Vec<ChangeId> =
-            objects.filter(|object| changes[*object].section == Section::Planned).collect();
+        let is_of_instances = from.ends_with(']') || to.ends_with(']');
+        let mut objects = self.at_end(beside, from, is_of_instances);
+        objects.retain(|object| changes[*object].section == Section::Planned);
 
-        // A module instance is gone if a resource directly in it is removed although still configured.
-        let is_instance_gone = (from.ends_with(']') || to.ends_with(']'))
-            && objects.iter().map(|object| &changes[*object]).any(|change| {
+        // A module instance is gone if its call gains or loses `count` or `for_each`, or if a resource directly in it is
+        // removed although still configured.
+        let changes_repetition = changes_repetition(whole);
+        let has_orphan = || {
+            objects.iter().map(|object| &changes[*object]).any(|change| {
                 let is_innermost = address_parts(&change.address).len() == length + 2;
                 is_innermost && (change.written.is_some() || is_module_gone(change))
-            });
+            })
+        };
+        let is_instance_gone = changes_repetition || (is_of_instances && has_orphan());
         // Otherwise, a resource that the input omits as unchanged could be under either address.
         if !is_instance_gone && self.objects.inputs.plan.stacks[beside.stack].omits_unchanged {
             return Vec::new();
@@ -198,13 +203,17 @@ impl<'o> Blocks<'o> {
         let moves_along = |object: &ChangeId| {
             let change = &changes[*object];
             let is_gone = change.terraform.declared_parts < length || is_instance_gone;
-            let slot = matching.destination[*object].filter(|slot| slot.doubt.is_none() || slot.has_siblings);
+            let destination = matching.destination[*object];
+            let slot =
+                destination.filter(|slot| slot.doubt.is_none() || slot.has_siblings || changes_repetition);
             let rest = slot.and_then(|slot| changes[slot.change].address.strip_prefix(to));
+            let keeps_place = rest.is_some() && rest == change.address.strip_prefix(from);
+            // The module is still the same one, so a member without a counterpart loses nothing by moving with it.
+            let may_follow_call = changes_repetition && destination.is_none();
             is_gone
                 && is_removed(change)
                 && change.previous_address.is_none()
-                && rest.is_some()
-                && rest == change.address.strip_prefix(from)
+                && (keeps_place || may_follow_call)
         };
 
         let is_free = |slot: &ChangeId| {
@@ -216,11 +225,21 @@ impl<'o> Blocks<'o> {
                 })
         };
 
-        if objects.iter().all(moves_along) && self.inside(beside, to).iter().all(is_free) {
+        if objects.iter().all(moves_along) && self.at_end(beside, to, is_of_instances).iter().all(is_free) {
             objects
         } else {
             Vec::new()
         }
+    }
+
+    /// The changes under one end of a move. If either end has a key, `module.a` means only the instance without one.
+    fn at_end(&self, beside: &ResourceChange, end: &str, is_of_instances: bool) -> Vec<ChangeId> {
+        let is_included = |index: &ChangeId| {
+            let change = &self.objects.changes()[*index];
+            let mut addresses = change.previous_address.iter().chain([&change.address]);
+            !is_of_instances || addresses.any(|address| is_in(address, end))
+        };
+        self.inside(beside, end).iter().copied().filter(is_included).collect()
     }
 
     /// Terraform moves `x` to `x[0]` and back by itself, but only while no block mentions that resource.

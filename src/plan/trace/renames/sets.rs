@@ -26,7 +26,7 @@
 //! Invariants: only `predicted` may count toward `avoids`, so a set promises no more than the recommended moves achieve in the
 //! worst case. Each saved object counts for one set, even if it needs the moves of several (`is_joint`).
 
-use super::blocks::{Blocks, differing_modules};
+use super::blocks::{Blocks, changes_repetition, differing_modules};
 use super::decision::{MoveEffect, MoveKind, MoveSet, Moves};
 use super::evidence::may_be_rotation;
 use super::instances::{InstanceMatcher, ShiftedInstance};
@@ -98,6 +98,7 @@ fn decide_pairs<'o>(objects: &'o Objects<'o>, blocks: Blocks<'o>, mut matching: 
     }
     let predicted = simulate(objects, &recommended, Assume::Worst, &mut compared);
     decider.settle(&recommended, &best_case, &predicted);
+    decider.widen_candidates();
     decider.into_moves(&recommended, &best_case, &predicted)
 }
 
@@ -196,7 +197,7 @@ impl Decider<'_> {
                 && self.wholes[object].is_none()
                 && self.kind(object, slot.change) == MoveKind::Rename;
             if can_widen {
-                self.widen(object, slot.change);
+                self.widen(object, slot.change, |_| true);
             }
         }
 
@@ -224,13 +225,23 @@ impl Decider<'_> {
         }
     }
 
+    /// Gives the candidates one block if their module call gains or loses `count` or `for_each`. Terraform rejects a block for a
+    /// member that the module's own `moved` blocks mention.
+    fn widen_candidates(&mut self) {
+        for (object, slot) in self.matching.pairs().into_iter().filter(|(_, slot)| slot.doubt.is_some()) {
+            if self.wholes[object].is_none() && self.kind(object, slot.change) == MoveKind::Rename {
+                self.widen(object, slot.change, changes_repetition);
+            }
+        }
+    }
+
     /// Extends a move to its whole module or resource, unless that would include a possible rotation.
-    fn widen(&mut self, object: ChangeId, slot: ChangeId) {
+    fn widen(&mut self, object: ChangeId, slot: ChangeId, is_wanted: fn(&AddressMove) -> bool) {
         let Some((whole, covered)) = self.blocks.widest(&self.matching, object, slot) else { return };
         let may_be_rotation = |object: &ChangeId| {
             self.matching.destination[*object].is_some_and(|slot| slot.doubt == Some(MoveDoubt::Rotation))
         };
-        if covered.iter().any(may_be_rotation) {
+        if !is_wanted(&whole) || covered.iter().any(may_be_rotation) {
             return;
         }
 
