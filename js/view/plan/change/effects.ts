@@ -63,7 +63,11 @@ export const hasDataEffects = ({ roots, dependents }: ChangeGroup): boolean =>
   roots.some(isStateful) || dependents.some(isStateful);
 
 function dataEffects({ roots, dependents }: ChangeGroup, qualified: boolean): EffectsView["data"] {
-  const byAction = groupBy([...roots, ...dependents].filter(isStateful), ({ happens }) => happens?.action);
+  // An edit does not cause the loss that any deployment risks.
+  const caused = roots[0].followsLatestValue
+    ? dependents
+    : dependents.filter((each) => !each.followsLatestValue);
+  const byAction = groupBy([...roots, ...caused].filter(isStateful), ({ happens }) => happens?.action);
   const groups = [...byAction.values()].flatMap((all) => [
     ...groupRunsBy(all, impactKey, sharesImpact).values(),
   ]);

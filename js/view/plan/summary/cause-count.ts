@@ -27,7 +27,9 @@ export function causesHeadline(outlines: readonly Outline[]): string {
   return `${pluralize(count, "cause explains", "causes explain")} ${limit}${share}${all.length} ${noun}`;
 }
 
-const isCounted = (resource: Resource): boolean => isReplaced(resource) || isDeleted(resource);
+/** No edit explains a replacement that any deployment may make. */
+const isCounted = (resource: Resource): boolean =>
+  (isReplaced(resource) || isDeleted(resource)) && !resource.followsLatestValue;
 
 const isDeleted = (resource: Resource): boolean =>
   happensTo(resource).action === "delete" && !isPast(resource);

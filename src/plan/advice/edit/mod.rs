@@ -138,6 +138,14 @@ impl Restoration<'_> {
         if !paths.iter().all(|path| changes_content_hash(reviewed, path)) {
             paths.retain(|path| !changes_content_hash(reviewed, path));
         }
+        // Nobody edited a value that the cloud updates, so leave that out too.
+        let reads_latest = |path: &Path| {
+            changed.causal_attributes().iter().any(|each| each.reads_latest && each.path() == path)
+        };
+        if !paths.iter().all(reads_latest) {
+            paths.retain(|path| !reads_latest(path));
+        }
+
         let edited_parts =
             |path: &Path| removed_elements(differences, path).or_else(|| added_parts(differences, path));
         paths.into_iter().flat_map(|path| edited_parts(&path).unwrap_or(vec![path])).collect()

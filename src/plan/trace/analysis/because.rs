@@ -41,6 +41,7 @@ impl ReviewedPlan {
 
         if matches!(action, Action::Update | Action::Replace) && !change.may_lack_marked_line() {
             self.add_attribute_causes(index, action, &mut causes);
+            causes.extend(self.edits_beside_latest_value(index).into_iter().take(MAX_CAUSES));
             causes.extend(self.drift_causes(index).into_iter().take(MAX_CAUSES));
             for (path, event) in self.valueless_causes(index).take(MAX_CAUSES) {
                 let valueless = self.valueless_cause(index, path, *event);
