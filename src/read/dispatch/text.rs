@@ -3,7 +3,7 @@
 use super::choose::{choose, unwrap_plans};
 use super::unread;
 use crate::model::ResourceChange;
-use crate::read::excerpt::FileHunks;
+use crate::read::excerpt::file_content;
 use crate::read::tools::common::cloud_build::unfinished_parallel_step;
 use crate::read::tools::common::extract::{self, ExtractedDocuments};
 use crate::read::tools::common::log::Prefix;
@@ -32,8 +32,9 @@ pub fn streams_of(text: &str) -> Vec<LogStream<'_>> {
         stream.strip_learned_prefix(|line| Prefix::first(TOOLS.iter().map(|tool| (tool.line_prefix)(line))));
         remove_lock_noise(stream);
         if may_have_diff {
-            let mut hunks = FileHunks::default();
-            stream.lines.retain(|line| !hunks.contains(&line.text));
+            let lines: Vec<&str> = stream.lines.iter().map(|line| &*line.text).collect();
+            let mut is_content = file_content(&lines).into_iter();
+            stream.lines.retain(|_| is_content.next() == Some(false));
         }
     }
     streams

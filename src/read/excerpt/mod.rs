@@ -15,7 +15,7 @@ mod yaml_dots;
 
 pub use header::{DiffSource, KubernetesName, LineDiffHeader};
 pub use line_diff::{
-    FileHunks, changes_configuration, is_deployment_heading, only_reorders, outranks_plan_fragment,
+    changes_configuration, file_content, is_deployment_heading, only_reorders, outranks_plan_fragment,
     outside_hunks,
 };
 pub use loose::read_pasted;

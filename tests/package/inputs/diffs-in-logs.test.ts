@@ -23,6 +23,7 @@ const OBJECT_DIFFS = Object.entries({
   "suppressed helm diff": "shop, db, Secret (v1) has changed, but diff is empty after suppression.\n",
   "simple helm diff": "shop, data, PersistentVolumeClaim (v1) to be removed.\n",
   "kubectl diff": `--- /tmp/LIVE-1/v1.Service.shop.web\n+++ /tmp/MERGED-2/v1.Service.shop.web\n@@ -1 +1 @@\n-a: 1\n+a: 2\n`,
+  "argocd app diff without a namespace": "===== rbac.authorization.k8s.io/ClusterRole /system:view ======\n",
   "argocd app diff": "===== /Service shop/web ======\n1c1\n< a: 1\n---\n> a: 2\n",
 });
 
@@ -30,6 +31,10 @@ const HARMLESS = Object.entries({
   "git diff of Terraform code": SOURCE_DIFF,
   "git diff of a manifest": ofFile("claim.yaml", `@@ -1,2 +0,0 @@\n${CLAIM}`),
   "fmt -diff": `--- old/main.tf\n+++ new/main.tf\n@@ -1 +1 @@\n-resource "a_b"  "c" {\n+resource "a_b" "c" {\n`,
+  "a banner with a slash": "========== CI/CD Pipeline ==========\n",
+  "a banner with a path": "===== stacks/Network =====\n",
+  "a banner with two slashes": "===== CI/CD Build/Test =====\n",
+  "a git diff that is cut": `${ofFile("main.tf", `@@ -1,30 +1,27 @@\n resource "a_b" "c" {\n }\n${BLOCK}`)}Done.\n`,
   "a rule of a test runner": "===== 3 passed in 0.1s =====\n",
 });
 
@@ -57,6 +62,31 @@ Plan: 0 to add, 0 to change, 1 to destroy.
 `;
   const report = review(`${cut}\n${changes}`);
   expect(report.resources.map(({ address }) => address)).toEqual(["aws_s3_bucket.logs"]);
+});
+
+describe.each(Object.entries(planFormats("delete")).filter(([format]) => format !== "pairs"))(
+  "a cut diff does not hide %s",
+  (format, plan) => {
+    const calm = Object.entries(planFormats("update")).find(([each]) => each === format)?.[1];
+    const length = plan.trimEnd().split("\n").length;
+
+    test.each([
+      ["that is indented", "  ", 90, ""],
+      ["that is quoted", "> ", 90, ""],
+      ["with which its counts end", "  ", length + 1, "  Done.\n"],
+      ["before an echoed command", "  ", 90, "+ echo done\n"],
+    ])("%s", (_, margin, count, end) => {
+      const cut = ofFile("main.tf", `@@ -1,${count + 1} +1,${count} @@\n-  size = 1\n`);
+      expect(resultOf(`${calm}\n${cut}${plan.trimEnd().replace(/^/gm, margin)}\n${end}`)).not.toBe("passed");
+    });
+  },
+);
+
+test("a plan in the context of a whole diff is the content of a file", () => {
+  const context =
+    '   # a_b.c will be destroyed\n   - resource "a_b" "c" {\n Plan: 0 to add, 0 to change, 1 to destroy.\n';
+  const diff = ofFile("README.md", `@@ -1,4 +1,4 @@\n-Old\n+New\n${context}`);
+  expect(resultOf(`${diff}No changes. Your infrastructure matches the configuration.\n`)).toBe("passed");
 });
 
 test("a helm diff inside a value of the plan passes", () => {

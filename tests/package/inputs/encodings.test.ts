@@ -55,6 +55,14 @@ describe.each(Object.entries(planFormats("update")))("%s in another encoding pas
   });
 });
 
+test("one short line that is appended in another encoding passes no gate", () => {
+  const log = Buffer.concat([
+    utf16(`\ufeff${CALM}`),
+    Buffer.from("Plan: 0 to add, 0 to change, 1 to destroy."),
+  ]);
+  expect(gate(review(log), { failOn: ["destroy"] }).result).toBe("undecided");
+});
+
 test.each([
   "./main.tf\0./outputs.tf\0",
   "\0",
@@ -64,6 +72,7 @@ test.each([
   "═".repeat(120),
   "本番環境のデータベースを更新する前にバックアップを取得してからレビューをお願いします",
   "HEAD is now at 1a2b3c 修改生产环境订单数据库实例的备份保留时间和监控告警配置",
+  "HEAD is now at 3f9c0a7 將一個不存在的檔案當作空檔案來處理",
   "แก้ไขการตั้งค่าฐานข้อมูลสำหรับระบบใหม่",
   ...["—", "•", "⎯", "⣿", "🚀", "一"].map((mark) => mark.repeat(40)),
   // Terraform's own ruled line, after a console has decoded it with a legacy code page.

@@ -172,7 +172,18 @@ pub fn is_deployment_heading(line: &str) -> bool {
     let from = |start: &str| line.find(start).map(|at| &line[at..]);
     let is_helm = HELM_ENDINGS.iter().any(|ending| line.strip_suffix(ending).and_then(helm_object).is_some());
     let argo = line.ends_with('=').then(|| from("===== ")).flatten().and_then(argo_file);
+    let argo = argo.filter(|file| is_argo_name(file.name));
     let kubectl =
         line.contains("MERGED-").then(|| from("+++ ")).flatten().map(|path| unified_file("", &path[4..]));
     is_helm || argo.into_iter().chain(kubectl).any(|file| file.kind().is_some_and(is_kind))
+}
+
+/// Whether a name has the whole form `GROUP/KIND NAMESPACE/NAME`, unlike a banner such as `CI/CD Pipeline`. The group and the
+/// namespace are lowercase, and may be empty.
+fn is_argo_name(name: &str) -> bool {
+    let is_scoped = |part: &str| {
+        let is_foreign = |each: char| each.is_uppercase() || each == ' ';
+        part.split_once('/').is_some_and(|(scope, _)| !scope.contains(is_foreign))
+    };
+    name.split_once(' ').is_some_and(|(r#type, place)| is_scoped(r#type) && is_scoped(place))
 }

@@ -30,7 +30,7 @@ mod tree;
 
 pub use files::is_deployment_heading;
 pub use order::only_reorders;
-pub use outside::{FileHunks, outside_hunks};
+pub use outside::{file_content, outside_hunks};
 
 use super::pair::ExcerptPair;
 use crate::read::parsing::have_conflict;

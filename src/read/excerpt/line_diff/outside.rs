@@ -10,6 +10,9 @@ use json_diff::json::Needles;
 /// Text that accompanies each kind of hunk: unified, Helm's, and the added lines of a normal diff.
 const HINTS: Needles = Needles::new(&[("@@ -", 0), (") has ", 0), ("\n> ", 0)]);
 
+/// The unchanged lines that git prints around a change.
+const DEFAULT_CONTEXT: usize = 3;
+
 /// The part of a hunk that is still to come.
 struct OpenHunk {
     margin: usize,
@@ -31,11 +34,14 @@ impl OpenHunk {
         Some(OpenHunk { margin, old_lines: count(old)?, new_lines: count(new)? })
     }
 
+    fn is_complete(&self) -> bool {
+        self.old_lines == 0 && self.new_lines == 0
+    }
+
     /// Counts a line, or returns false if it is past the end.
     fn take(&mut self, line: &str) -> bool {
         let (margin, text) = line.split_at_checked(self.margin).unwrap_or((line, ""));
-        let is_complete = self.old_lines == 0 && self.new_lines == 0;
-        if is_complete || !margin.trim().is_empty() {
+        if self.is_complete() || !margin.trim().is_empty() {
             return false;
         }
 
@@ -52,27 +58,39 @@ impl OpenHunk {
     }
 }
 
-/// Follows a log line by line, to find the hunks below the `+++` line of a file, as `git diff` prints them.
-#[derive(Default)]
-pub struct FileHunks {
-    /// Whether the last line was a `+++` line, or part of a hunk below one.
-    is_in_file: bool,
-    hunk: Option<OpenHunk>,
+/// For each line of a log, whether it is the content of a file: part of a hunk below a `+++` line, as `git diff` prints it.
+pub fn file_content(lines: &[&str]) -> Vec<bool> {
+    let mut is_content = Vec::with_capacity(lines.len());
+    let mut is_in_file = false;
+    while let [line, rest @ ..] = &lines[is_content.len()..] {
+        let hunk = if is_in_file && line.starts_with("@@ ") { OpenHunk::after(line) } else { None };
+        is_in_file = hunk.is_some() || line.starts_with("+++ ");
+        is_content.push(hunk.is_some());
+        if let Some(hunk) = hunk {
+            is_content.extend(hunk_content(hunk, rest));
+        }
+    }
+    is_content
 }
 
-impl FileHunks {
-    /// Whether the next line of the log is the content of a file.
-    pub fn contains(&mut self, line: &str) -> bool {
-        // If a hunk is cut, as by `head`, its counts would include the plan after it.
-        let is_resource_header = line.starts_with("  # ") && line.contains(" be ");
-        if !is_resource_header && self.hunk.as_mut().is_some_and(|hunk| hunk.take(line)) {
-            return true;
-        }
+/// For each of the leading lines that a hunk's counts include, whether it is certain to belong to that hunk.
+///
+/// If a hunk is cut, as by `head`, an indented plan after it looks like context. So only a whole hunk's context is certain.
+fn hunk_content(mut hunk: OpenHunk, lines: &[&str]) -> Vec<bool> {
+    let counted = lines.iter().take_while(|line| !starts_resource(line) && hunk.take(line));
+    let is_changed: Vec<bool> = counted.map(|line| line.starts_with(['+', '-'])).collect();
 
-        self.hunk = if self.is_in_file && line.starts_with("@@ ") { OpenHunk::after(line) } else { None };
-        self.is_in_file = self.hunk.is_some() || line.starts_with("+++ ");
-        self.hunk.is_some()
-    }
+    // The counts of a cut hunk can also run out, but then it ends with more context than it starts with.
+    let leading = is_changed.iter().take_while(|is_changed| !**is_changed).count();
+    let trailing = is_changed.iter().rev().take_while(|is_changed| !**is_changed).count();
+    let has_usual_context = leading < is_changed.len() && trailing <= leading.max(DEFAULT_CONTEXT);
+    if hunk.is_complete() && has_usual_context { vec![true; is_changed.len()] } else { is_changed }
+}
+
+/// Whether a line starts a resource of a plan that is not indented.
+fn starts_resource(line: &str) -> bool {
+    let is_header = line.starts_with("  # ") && line.contains(" be ");
+    is_header || line.starts_with("-/+ ") || line.starts_with("+/- ")
 }
 
 /// Returns `None` if the text has no hunk.

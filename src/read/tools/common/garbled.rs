@@ -7,8 +7,11 @@
 //! UTF-16 in the other byte order   倀氀愀渀
 //! ```
 
-/// The number of misread letters that marks such a line. Chinese, Japanese and the output of `find -print0` have fewer.
+/// The number of misread letters that marks such a line. The output of `find -print0` has fewer.
 const MIN_LETTERS: usize = 12;
+
+/// The same, if no space was misread among them. A Chinese or Japanese sentence can reach the lower number.
+const MIN_LETTERS_WITHOUT_SPACE: usize = 24;
 
 pub fn is_garbled(line: &str) -> bool {
     let has_interleaved_nuls =
@@ -26,6 +29,9 @@ fn is_byte_pair(character: char) -> bool {
 
 /// Counts the characters whose high byte is a letter. A ruled line repeats one character, which does not count.
 fn has_letters(run: &str) -> bool {
+    let has_space = run.contains(|each| ('\u{2000}'..'\u{2100}').contains(&each));
+    let minimum = if has_space { MIN_LETTERS } else { MIN_LETTERS_WITHOUT_SPACE };
+
     let changes = run.chars().zip(run.chars().skip(1)).filter(|(previous, next)| previous != next);
-    changes.filter(|(_, next)| ('\u{4100}'..'\u{7b00}').contains(next)).count() >= MIN_LETTERS
+    changes.filter(|(_, next)| ('\u{4100}'..'\u{7b00}').contains(next)).count() >= minimum
 }
