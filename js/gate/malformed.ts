@@ -24,6 +24,9 @@ const TYPE_OR_ADDRESS = /^[\p{L}\p{N}_*][\p{L}\p{N}_*.:/$@-]*(?<![.:/])$/u;
 /** The name at the end of a URN, which can contain commas and spaces. */
 const PULUMI_NAME = /(?<=\w:[\w*]\S*::|^\*::)[^:]+$/;
 
+/** The length of a name such as `ecs`. */
+const MAX_ABBREVIATION = 3;
+
 /** Describes the first malformed pattern, if there is one. */
 export function malformedPattern(report: Report, { only = [], name }: GateRequest): string | undefined {
   for (const pattern of only.filter((each) => !isUsedByOnly(each, report))) {
@@ -82,8 +85,16 @@ function similarNames(pattern: string, resource: Resource, report: Report): stri
   const parts = realAddresses(resource, report).address.replace(INSTANCE_KEY, "").split(".");
   const prefixes = parts.map((_, index) => parts.slice(0, index + 1).join("."));
 
-  // Substituting a letter of a type often gives another one, as in `aws_ecs_cluster` and `aws_eks_cluster`.
-  return [resource.type, ...prefixes].filter(
-    (each) => each !== written && isWithinOneEdit(written, each, { substitution: each !== resource.type }),
-  );
+  return [resource.type, ...prefixes].filter((each) => {
+    // Substituting a letter of a type or of an abbreviation often gives another one, as in `aws_ecs_cluster` and
+    // `aws_eks_cluster`, or `module.ecs` and `module.efs`.
+    const substitution = each !== resource.type && differingName(written, each).length > MAX_ABBREVIATION;
+    return each !== written && isWithinOneEdit(written, each, { substitution });
+  });
+}
+
+/** The first name in an address that the pattern spells differently. */
+function differingName(pattern: string, address: string): string {
+  const names = pattern.split(".");
+  return address.split(".").find((name, index) => name !== names[index]) ?? "";
 }

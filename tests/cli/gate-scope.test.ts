@@ -57,7 +57,10 @@ describe("an --only that nearly names a failing resource", () => {
 
   test.each([
     ["module.ap", 2],
-    ["module.apo.*", 2],
+    ["module.apo.*", 0],
+    ["module.app.module.lb", 0],
+    ["module.app.module.db.t_db.maim", 2],
+    ["modula.app", 2],
     ['modules.app["eu.1"]', 2],
     ["module.app.module.db.t_db.mian", 2],
     ["t_dbs", 2],
@@ -65,6 +68,10 @@ describe("an --only that nearly names a failing resource", () => {
     ["t_lb", 0],
     ["module.web", 0],
   ])("%s exits with %d", (pattern, expected) => expect(exitOf(planOf([failing]), pattern)).toBe(expected));
+
+  test("takes a substituted letter in a longer name for a typo", () => {
+    expect(exitOf(planOf([rebuilt("module.orders_db.t_db.main")]), "module.orders-db")).toBe(2);
+  });
 
   test("names the correction, and the exemption that passes", () => {
     const { stderr } = run(planOf([failing]), ["--fail-on", "destroy", "--only", "module.ap"]);
