@@ -36,16 +36,17 @@ export function comparePlans(old: PlainPlan, now: PlainPlan): ComparedPlans {
 function compareMaskedPlans(old: PlainPlan, now: PlainPlan): ComparedPlans {
   const [before, after] = [byObject(old), byObject(now)];
   const obstacle = OBSTACLES.find(([, holds]) => holds(old, now))?.[0] ?? null;
+  const resolvesNothing = wasApplied(old, now) || isRefreshOnly(now);
 
   const losses: Loss[] = [];
   for (const object of new Set([...after.keys(), ...before.keys()])) {
     const was = before.get(object) ?? null;
     const is = after.get(object) ?? null;
-    const isLoss = (was && isDestroyed(was)) || (is && isDestroyed(is));
+    const isLoss = (was && isLost(was)) || (is && isDestroyed(is));
     if (!isLoss) continue;
 
-    const fateIfMissing = obstacle === null && isUnchangedIfOmitted(was, old, now) ? "gone" : "open";
-    losses.push({ fate: fateOf(was, is, fateIfMissing), old: was, new: is });
+    const fate = fateOf(was, is, obstacle === null && isAbsenceConclusive(was, old, now) ? "gone" : "open");
+    losses.push({ fate: fate === "gone" && resolvesNothing ? "open" : fate, old: was, new: is });
   }
 
   const newChanges = [...after].filter(([object, is]) => hasMoreChanges(before.get(object), is));
@@ -62,8 +63,16 @@ function compareMaskedPlans(old: PlainPlan, now: PlainPlan): ComparedPlans {
   };
 }
 
-/** Whether the new plan covers the resource's stack, and lists only the resources that change. */
-function isUnchangedIfOmitted(resource: Resource | null, old: PlainPlan, now: PlainPlan): boolean {
+/** Pulumi lists each resource of a refresh as read. Terraform lists none. */
+const isRefreshOnly = ({ resources }: PlainPlan): boolean =>
+  resources.length > 0 && resources.every(({ happens }) => happens?.action === "read");
+
+/** Whether the new plan would list the resource if it still had that change. */
+function isAbsenceConclusive(resource: Resource | null, old: PlainPlan, now: PlainPlan): boolean {
+  // A lifecycle policy that is no longer created is not in any state.
+  const isWhole = now.resources.length > 0 && now.stacks.every(({ complete }) => complete);
+  if (resource !== null && isCreated(resource) && isWhole) return true;
+
   // An empty preview does not name its stack, so assume that it is the old plan's only stack.
   const isStackImplied = now.resources.length === 0 && old.stacks.length === 1;
   return now.stacks.some(
@@ -110,7 +119,7 @@ function haveOtherObjects(old: PlainPlan, now: PlainPlan): boolean {
   });
 }
 
-/** Whether a resource that the old plan creates already exists in the new plan, without an import or move. */
+/** Whether the old input shows an apply, or a resource that it creates exists in the new plan, without an import or move. */
 function wasApplied(old: PlainPlan, now: PlainPlan): boolean {
   if (old.resources.some(isPast)) return true;
   const isOwn = ({ previousAddress, happens }: Resource) =>
@@ -161,20 +170,28 @@ function byObject(plan: PlainPlan): Map<string, Resource> {
 const isCreated = (resource: Resource): boolean => happensTo(resource).action === "create";
 
 function fateOf(old: Resource | null, now: Resource | null, missing: Fate): Fate {
-  if (old === null || !isDestroyed(old)) return "new";
+  if (old === null || !isLost(old)) return "new";
   if (now === null) return missing;
-  // If the new plan defers or creates the resource, it does not show what happens to the old object.
-  if (now.deferred !== null || isCreated(now)) return "open";
+  if (now.deferred !== null) return "open";
+  if (!isDestroyed(old)) return fateOfLossyUpdate(now);
+
+  // If the new plan creates the resource, it does not show what happens to the old object.
+  if (isCreated(now)) return "open";
   if (!isDestroyed(now)) return "gone";
   const { action } = happensTo(now);
   if (action === happensTo(old).action) return "same";
   return action === "delete" ? "now-deleted" : "now-replaced";
 }
 
+function fateOfLossyUpdate(now: Resource): Fate {
+  if (isDestroyed(now)) return "new";
+  return isLost(now) ? "same" : "gone";
+}
+
 /** Whether an existing resource has more non-destructive changes than before. */
 function hasMoreChanges(old: Resource | undefined, now: Resource): boolean {
   if (now.deferred !== null || isDestroyed(now)) return false;
-  if (isLost(now) && !(old && isLost(old) && !isDestroyed(old))) return true;
+  if (isLost(now)) return old === undefined || !isLost(old) || isDestroyed(old);
   const { action } = happensTo(now);
   const earlier = old === undefined ? "no-op" : happensTo(old).action;
   return (action === "forget" || !isLess(action, "update")) && isLess(earlier, action);

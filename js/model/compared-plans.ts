@@ -9,7 +9,7 @@ import type { PlanCause, Resource } from "./report.js";
  * - `new`: only the new plan destroys the resource.
  * - `now-deleted`, `now-replaced`: both plans destroy it, with different actions.
  * - `open`: the new plan is inconclusive.
- * - `gone`: the resource is no longer destroyed.
+ * - `gone`: the resource is no longer destroyed, or no longer loses data in an update.
  * - `same`: both plans have the same action.
  */
 export type Fate = "new" | "now-deleted" | "now-replaced" | "same" | "open" | "gone";
@@ -18,7 +18,7 @@ export type Fate = "new" | "now-deleted" | "now-replaced" | "same" | "open" | "g
 export const areComparable = ({ obstacle }: ComparedPlans): boolean =>
   obstacle === null || obstacle === "incomplete" || obstacle === "applied";
 
-/** A resource that at least one of two plans replaces or deletes. */
+/** A resource that at least one of two plans replaces or deletes, or whose update in the old plan loses data. */
 export interface Loss {
   readonly fate: Fate;
   /** The resource in the old plan; null if it is absent. */
@@ -28,8 +28,8 @@ export interface Loss {
 }
 
 /**
- * Why a plan comparison is inconclusive. `applied` means that a resource created by the old plan now exists.
- * An applied plan that created nothing cannot be detected.
+ * Why a plan comparison is inconclusive. `applied` means that the old input is the log of an apply, or that a
+ * resource that it creates now exists. No other apply can be detected.
  */
 export type Obstacle = "refused" | "other-tool" | "other-stack" | "incomplete" | "applied";
 
@@ -39,9 +39,9 @@ export interface ComparedPlans {
   readonly schema: number;
   /** Null if the plans are fully comparable. Otherwise, the lists may be incomplete. */
   readonly obstacle: Obstacle | null;
-  /** Everything that either plan destroys, in the order of the new plan. */
+  /** Everything that either plan destroys and the old plan's updates that lose data, in the order of the new plan. */
   readonly losses: Loss[];
-  /** Resources with additional non-destructive changes in the new plan. */
+  /** Resources with additional changes in the new plan that destroy no object. */
   readonly newChanges: Resource[];
   /** The causes of the new plan. */
   readonly causes: PlanCause[];

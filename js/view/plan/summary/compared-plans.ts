@@ -1,6 +1,6 @@
 // Builds the view of a new plan relative to a previous one.
 
-import { hasAction, mayOmitDeletions } from "../../../model/actions.js";
+import { happensTo, hasAction, mayOmitDeletions } from "../../../model/actions.js";
 import {
   areComparable,
   type ComparedPlans,
@@ -62,18 +62,25 @@ export function comparisonSummary(plans: ComparedPlans, options: ViewOptions = {
     totals: actionTotals(changes),
     dataLoss: dataLossCounts(changes),
     alerts: [
-      ...(obstacle === null ? [] : [planAlert("obstacle", "danger", [OBSTACLE_TEXT[obstacle]])]),
+      ...(obstacle === null ? [] : [obstacleAlert(obstacle, unconfirmed)]),
       ...riskAlerts(
         changes,
         risks,
         obstacle === null && unconfirmed.length === 0 && !mayOmitDeletions(plans),
         options,
       ),
-      ...unconfirmedAlerts(unconfirmed),
+      ...(obstacle === "applied" ? [] : unconfirmedAlerts(unconfirmed)),
     ],
     remarks: riskRemarks(risks, options),
     isFragment: false,
   };
+}
+
+/** After an apply, this names the resources that may be gone. */
+function obstacleAlert(obstacle: Obstacle, unconfirmed: readonly Loss[]): PlanAlert {
+  const named = obstacle === "applied" ? unconfirmed.flatMap(({ old }) => old ?? []) : [];
+  const details = named.length > 0 ? [nameList(named)] : [];
+  return { ...planAlert("obstacle", "danger", [OBSTACLE_TEXT[obstacle]]), details };
 }
 
 function comparisonHeadline(plans: ComparedPlans): string {
@@ -92,13 +99,19 @@ function comparisonHeadline(plans: ComparedPlans): string {
 
 const UNCONFIRMED_TEXT = {
   missing: "no longer managed, or missing from the new plan",
+  applied: "the previous change may already have been made",
+  read: "only refreshed",
   deferred: "deferred to a later run",
   created: "no longer in state, and planned for creation",
 };
 
 function unconfirmedReason({ new: now }: Loss): keyof typeof UNCONFIRMED_TEXT {
   if (now === null) return "missing";
-  return now.deferred === null ? "created" : "deferred";
+  if (now.deferred !== null) return "deferred";
+
+  const { action } = happensTo(now);
+  if (action === "create") return "created";
+  return action === "read" ? "read" : "applied";
 }
 
 function unconfirmedAlerts(losses: readonly Loss[]): PlanAlert[] {

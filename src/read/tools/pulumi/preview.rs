@@ -37,6 +37,7 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     let mut errors = RunErrors::default();
     let mut unchecked = UncheckedUpdates::default();
     let mut is_partial = false;
+    let mut has_refresh = false;
     for digest in documents(roots) {
         add_configuration(builder, digest);
         builder.expect_list(digest, "steps");
@@ -46,6 +47,7 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
             .collect();
         report_missing_steps(builder, digest);
 
+        has_refresh |= is_refresh_only(&read, digest);
         let gone = vanished_objects(&read, digest);
         for (index, step) in read.into_iter().enumerate() {
             if gone.contains(&index) || step.finds_drift(builder.source) {
@@ -68,7 +70,7 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
         distrust_protection(&mut builder.changes);
     }
     builder.problems.extend(unchecked.mark(&mut builder.changes));
-    builder.stacks.values_mut().for_each(|stack| stack.omits_unchanged = true);
+    builder.stacks.values_mut().for_each(|stack| stack.omits_unchanged = !has_refresh);
     builder.report_plan_count(roots.len());
 }
 

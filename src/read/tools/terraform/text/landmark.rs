@@ -14,8 +14,10 @@ pub enum Landmark<'t> {
     Resource(ResourceLine<'t>),
     Summary(PlanTotals),
     Outputs,
-    /// The closing sentence of a no-change, output-only or refresh-only plan.
+    /// The closing sentence of a no-change or output-only plan.
     Closing,
+    /// The same for a run that does not compare the state with the configuration: `-refresh-only`, or `-destroy` without objects.
+    ClosingWithoutPlanning,
     /// The heading of the deferred changes.
     Deferral,
     /// The heading of a plan that was interrupted by an error.
@@ -44,14 +46,14 @@ const SENTENCES: [(&str, Landmark); 26] = [
     ("Plan Failed", Landmark::Failed),
     ("Changes to Outputs:", Landmark::Outputs),
     ("No changes. Your infrastructure matches", Landmark::Closing),
-    ("No changes. Your infrastructure still matches", Landmark::Closing),
+    ("No changes. Your infrastructure still matches", Landmark::ClosingWithoutPlanning),
     ("No changes. Infrastructure is up-to-date", Landmark::Closing),
-    ("No changes. No objects need to be destroyed", Landmark::Closing),
+    ("No changes. No objects need to be destroyed", Landmark::ClosingWithoutPlanning),
     ("No current changes.", Landmark::Closing),
     ("Note: This is a partial plan", Landmark::Deferral),
     ("This plan does nothing.", Landmark::Closing),
     ("You can apply this plan to save these new", Landmark::Closing),
-    ("This is a refresh-only plan, so", Landmark::Closing),
+    ("This is a refresh-only plan, so", Landmark::ClosingWithoutPlanning),
     ("Interrupt received.", Landmark::Failed),
 ];
 

@@ -94,6 +94,8 @@ pub struct PlanRun {
     pub is_opentofu: bool,
     pub has_actions: bool,
     pub is_targeted: bool,
+    /// Whether it does not compare the state with the configuration, as with `-refresh-only`.
+    pub skips_configuration: bool,
     /// Whether a heading or a change was read, rather than only a summary.
     pub has_content: bool,
     pub has_outputs: bool,
@@ -407,7 +409,7 @@ impl<'p> RunTracker<'p> {
         let stack = &mut self.plan.stacks[index];
         stack.version = run.version;
         stack.complete = !run.is_targeted;
-        stack.omits_unchanged = !run.is_targeted;
+        stack.omits_unchanged = !run.is_targeted && !run.skips_configuration;
         if run.is_opentofu {
             stack.tool.cli = Some("tofu");
         }

@@ -56,7 +56,10 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
             match Landmark::parse(&line.text) {
                 Some(landmark) => {
                     reader.consume(1);
-                    if matches!(landmark, Landmark::Summary(_) | Landmark::Closing) {
+                    if matches!(
+                        landmark,
+                        Landmark::Summary(_) | Landmark::Closing | Landmark::ClosingWithoutPlanning
+                    ) {
                         let tail = line.text.split_once('.').map_or("", |(_, tail)| tail);
                         line.claim_closing(tail.trim_start_matches(" Actions:"));
                     }
@@ -91,7 +94,7 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
                 let brace_column = body::brace_column(None, Some(line));
                 self.resource(ResourceHeader::default(), Some(opening), brace_column, span);
             }
-            Landmark::Summary(_) | Landmark::Closing
+            Landmark::Summary(_) | Landmark::Closing | Landmark::ClosingWithoutPlanning
                 if indentation(&line.text) >= self.margin + VALUE_INDENT =>
             {
                 self.runs.enter(RunStage::Refresh, span);
@@ -104,6 +107,10 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
                 }
             }
             Landmark::Closing => self.runs.close(span),
+            Landmark::ClosingWithoutPlanning => {
+                self.runs.close(span);
+                self.runs.run.skips_configuration = true;
+            }
             Landmark::Deferral => report_deferral(self.runs, span),
             Landmark::Outputs => self.outputs(span),
             Landmark::PartialActions | Landmark::Failed => {
