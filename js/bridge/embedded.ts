@@ -1,11 +1,9 @@
 // Compiles a module that a script embeds. Unlike a .wasm file, a script needs neither bundler configuration
 // nor a `connect-src` in the Content Security Policy.
 
-export async function compileEmbedded(
-  embedded: string | Uint8Array<ArrayBuffer>,
-): Promise<WebAssembly.Module> {
-  // The hosted page's script exports the module's bytes. Other builds embed them as gzip in Base64.
-  if (typeof embedded !== "string") return WebAssembly.compile(embedded);
+export async function compileEmbedded(embedded: string): Promise<WebAssembly.Module> {
+  // The hosted page embeds the module's bytes as they are. Other builds embed them as gzip in Base64.
+  if (embedded.startsWith("\0asm")) return WebAssembly.compile(toBytes(embedded));
   const stream = new Response(toBytes(atob(embedded))).body?.pipeThrough(new DecompressionStream("gzip"));
   return WebAssembly.compile(await new Response(stream).arrayBuffer());
 }
