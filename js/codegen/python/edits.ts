@@ -15,7 +15,10 @@ def is_edited(olds: dict[str, Any], news: dict[str, Any], name: str) -> bool:
     # If the state does not name the inputs inside a value, the service may have added a key there.  @reshapes
     if "_inputKeys" in olds:  @reshapes
         states.append({**olds, "_inputKeys": without_whole_values(olds["_inputKeys"])})  @reshapes
-    return all(name in replacing(comparable(state), comparable(news)) for state in states)`;
+    is_edit = all(name in replacing(comparable(state), comparable(news)) for state in states)
+    if is_edit and is_erased(olds):
+        raise erased_state(name)
+    return is_edit`;
 
 export const EDIT_HELPERS = [
   `
@@ -41,6 +44,23 @@ def earlier_values(olds: dict[str, Any]) -> list[Any]:
     """Return the names and values that a state remembers. Pulumi passes them without the mark."""
     record = olds.get("_earlierValues", [])
     return record["value"] if isinstance(record, dict) else record`,
+  `
+def is_erased(olds: dict[str, Any]) -> bool:
+    """Check whether a state has only Pulumi's own keys, or had before a refresh."""
+    if any(entry[0] == "_inputKeys" for entry in earlier_values(olds)):
+        return True
+    return "__provider" in olds and all(name.startswith("__") for name in olds)`,
+  `
+def erased_state(name: str) -> ValueError:
+    """Return the error for a replacement that would rest on an erased state."""
+    sentences = [
+        "Cannot tell whether to replace the resource for " + name + ".",
+        "If the provider lacks an update method, an update has erased the state.",
+        "Add one that returns outputs(news, response).",
+        "Then undo any edits, and run pulumi up once without the provider's diff",
+        "to restore the state.",
+    ]
+    return ValueError(" ".join(sentences))`,
   `
 def with_adopted(earlier: Any, old: Any, new: Any) -> Any:
     """Update an earlier value with the members in which the inputs now agree with the state."""

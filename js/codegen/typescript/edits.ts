@@ -10,6 +10,10 @@
 // An entry without a value stands for a missing key. A refresh appends, because Pulumi does not tell `read`
 // that the user adopted a value. An update starts afresh. A harmless change is remembered too: after a list
 // vanishes and returns with other elements, only the first value shows that the user edited nothing.
+//
+// Without an `update` method, Pulumi's update erases the state, and no edit can be told. A refresh does not
+// change that, so it leaves the entry ["_inputKeys"] as a mark. The refusal is in `isEdited`, which the guide's route
+// with the package calls too.
 
 export const IS_EDITED = `
 /** Check that an input would force replacement even if the service had not changed it. */
@@ -24,7 +28,10 @@ export function isEdited(olds: object, news: object, name: string): boolean {
   });
   // If the state does not name the inputs inside a value, the service may have added a key there.  @reshapes
   states.push({ ...olds, _inputKeys: withoutWholeValues(member(olds, "_inputKeys")) });  @reshapes
-  return states.every((state) => replacing(comparable(state), comparable(news)).includes(name));
+  const forces = (state: object) => replacing(comparable(state), comparable(news)).includes(name);
+  const isEdit = states.every(forces);
+  if (isEdit && isErased(olds)) throw erasedState(name);
+  return isEdit;
 }`;
 
 export const EDIT_HELPERS = [
@@ -58,6 +65,23 @@ function canReplace(rule: Rule | undefined): boolean {
 function earlierValues(olds: object): Earlier[] {
   const record = member(olds, "_earlierValues");
   return (member(record, "value") ?? record ?? []) as Earlier[];
+}`,
+  `
+/** Check whether a state has only Pulumi's own keys, or had before a refresh. */
+function isErased(olds: object): boolean {
+  if (earlierValues(olds).some(([name]) => name === "_inputKeys")) return true;
+  return "__provider" in olds && Object.keys(olds).every((name) => name.startsWith("__"));
+}`,
+  `
+/** Return the error for a replacement that would rest on an erased state. */
+function erasedState(name: string): Error {
+  const sentences = [
+    "Cannot tell whether to replace the resource for " + name + ".",
+    "If the provider lacks an update method, an update has erased the state.",
+    "Add one that returns outputs(news, response).",
+    "Then undo any edits, and run pulumi up once without the provider's diff to restore the state.",
+  ];
+  return new Error(sentences.join(" "));
 }`,
   `
 /** Update an earlier value with the members in which the inputs now agree with the state. */

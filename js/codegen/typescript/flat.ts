@@ -15,7 +15,7 @@ export async function diff(_id: string, olds: object, news: object) {
   const [old, now] = [comparable(olds), comparable(news)];
   const names = changed(old, now);
   const forcing = replacing(withDates(old, news) as Props, now);
-  const replaces = forcing.filter((name) => isEdited(old, now, name));
+  const replaces = forcing.filter((name) => isEdited(olds, now, name));
   if (isGuess(old, now, replaces)) throw undecided(replaces);  @direction
   const unchanged = propertiesOf(olds).filter((name) => !names.includes(name));  @stable
   const stables = STABLE.filter((name) => unchanged.includes(name));  @stable

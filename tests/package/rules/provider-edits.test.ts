@@ -39,7 +39,33 @@ const disks = (...pairs: [kind: string, size: number][]) => ({
   disks: pairs.map(([kind, size]) => ({ kind, size })),
 });
 
+/** Pulumi leaves only its own keys after an update without an `update` method. */
+const ERASED = stored({});
+const REFILLED = reread(ERASED, { id: 1, name: "orders" });
+
 const CASES: Case[] = [
+  {
+    name: "an erased state replaces nothing, even after a refresh",
+    rules: { name: "immutable", zone: "immutable" },
+    previews: [
+      [ERASED, { name: "Orders" }, "refuse"],
+      [ERASED, { size: 1 }, "update"],
+      [REFILLED, { name: "Orders" }, "refuse"],
+      [reread(REFILLED, { id: 1, name: "orders" }), { name: "Orders" }, "refuse"],
+      [reread(ERASED, { id: 1 }), { name: "Orders" }, "refuse"],
+      [echoed({}), { name: "Orders" }, "create first"],
+      [stored({ id: 1 }), { name: "Orders" }, "create first"],
+      [reread(stored({ name: "a" }), { name: "a", zone: "x" }), { name: "a", zone: "y" }, "create first"],
+    ],
+  },
+  {
+    name: "an erased state replaces nothing under a tree of rules that names __provider",
+    rules: { name: ["immutable", "computed"], __provider: "mutable" },
+    previews: [
+      [ERASED, { name: "Orders" }, "refuse"],
+      [REFILLED, { name: "Orders" }, "refuse"],
+    ],
+  },
   {
     name: "a rewritten value updates",
     rules: { name: "immutable", zone: "immutable" },

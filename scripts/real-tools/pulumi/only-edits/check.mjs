@@ -1,9 +1,9 @@
 // @ts-check
 // The providers of docs/providers.md replace a topic only for an edit, and `_earlierValues` leaks no secret.
 
-import { builtPackage, requirePythonSdk } from "../harness.mjs";
-import { TYPE_CHECK, typeScriptProject } from "../node-project.mjs";
-import { sample, withRules } from "../samples.mjs";
+import { PROVIDERS } from "../guide-providers.mjs";
+import { requirePythonSdk } from "../harness.mjs";
+import { TYPE_CHECK } from "../node-project.mjs";
 import { withService } from "../topic-service.mjs";
 import { RewritingService } from "./service.mjs";
 
@@ -18,7 +18,6 @@ import { RewritingService } from "./service.mjs";
  * @property {string[]} edited The requests of an `up` with that edit.
  */
 
-const GUIDE = "docs/providers.md";
 const UP = "pulumi up --yes --skip-preview --diff";
 
 const RULES = /** @type {const} */ ({
@@ -53,19 +52,12 @@ const SCENARIOS = {
   unread: { inputs: { isFlaky: true }, unedited: [], edited: [] },
 };
 
-/** @type {Record<string, (harness: Harness, url: string) => Promise<Project>>} */
-const PROVIDERS = {
-  TypeScript: (harness, url) => inTypeScript(harness, url, 'export { diff } from "./normalize";'),
-  package: (harness, url) => inTypeScript(harness, url, withRules(sample(GUIDE, "diff(inputsIn("), RULES)),
-  Python: inPython,
-};
-
 /** @param {Harness} harness */
 export async function check(harness) {
   requirePythonSdk();
   for (const [name, setUp] of Object.entries(PROVIDERS)) {
     await withService(new RewritingService(), async (service) => {
-      const project = await setUp(harness, service.url);
+      const project = await setUp(harness, { part: import.meta.url, rules: RULES, url: service.url });
       await playLife(project, service, (title, ...values) => harness.law(`${name}: ${title}`, ...values));
     });
   }
@@ -105,28 +97,6 @@ async function playLife(project, service, law) {
 
   const labels = [...service.topics.values()].map(({ label }) => label);
   law("each topic exists once", labels.sort(), Object.keys(SCENARIOS).sort());
-}
-
-/** @type {(harness: Harness, url: string, diff: string) => Promise<Project>} */
-async function inTypeScript(harness, url, diff) {
-  const { toTypeScript } = await builtPackage();
-  const project = typeScriptProject(harness, { TOPICS_URL: url });
-  project.copy(new URL("index.ts", import.meta.url), "index.ts");
-  project.write("normalize.ts", toTypeScript({ "*": RULES }));
-  project.write("provider.ts", sample(GUIDE, "export const provider"));
-  project.write("diff.ts", diff);
-  return project;
-}
-
-/** @type {(harness: Harness, url: string) => Promise<Project>} */
-async function inPython(harness, url) {
-  const { toPython } = await builtPackage();
-  const project = harness.project({ env: { TOPICS_URL: url, no_proxy: "127.0.0.1" } });
-  project.copy(new URL("__main__.py", import.meta.url), "__main__.py");
-  project.write("Pulumi.yaml", "name: topics\nruntime: python\n");
-  project.write("normalize.py", toPython({ "*": RULES }));
-  project.write("provider.py", sample(GUIDE, "class TopicProvider"));
-  return project;
 }
 
 /** @type {(project: Project, program: { isEdited: boolean }) => void} */
