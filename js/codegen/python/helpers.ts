@@ -9,6 +9,11 @@ def convert_values(props: dict[str, Any], converters: dict[str, Any]) -> dict[st
         for name, value in props.items()
     }`,
   `
+def alias_after(form: Callable[[Any], Any], *names: Any) -> Callable[[Any], Any]:
+    """Normalize a value, and map each synonym to the first one. The synonyms are normalized too."""
+    first_synonym = alias(*map(form, names))
+    return lambda value: first_synonym(form(value))`,
+  `
 def without_engine_keys(value: Any) -> Any:
     """Drop the keys that Pulumi adds for its own use, at any depth."""
     if isinstance(value, list):

@@ -52,6 +52,24 @@ const CASES: Case[] = [
     ],
   },
   {
+    name: "the arguments of alias pass through the normalizers before it",
+    rules: {
+      code: ["immutable", "case-insensitive", 'alias("UTF8", "UTF-8")'],
+      every: ["duration", 'alias("1h", "hourly")'],
+      chain: ["alias(1, 2)", "alias(2, 3)"],
+      text: ["json", 'alias("{}", "none")'],
+    },
+    pairs: [
+      [{ code: "UTF8" }, { code: "utf-8" }, "same"],
+      [{ code: "UTF8" }, { code: "UTF-16" }, "replace"],
+      [{ every: "hourly" }, { every: "3600s" }, "same"],
+      [{ every: "hourly" }, { every: "2h" }, "update"],
+      [{ chain: 2 }, { chain: 3 }, "same"],
+      [{ text: "{ }" }, { text: "none" }, "same"],
+      [{ text: "[]" }, { text: "none" }, "update"],
+    ],
+  },
+  {
     name: "a default passes through the normalizers before it",
     rules: {
       wait: ["duration", 'default("1h")', "immutable"],

@@ -40,5 +40,6 @@ pub use option_paths::{OptionPaths, SecretTests};
 pub use pairing::Pairing;
 pub(crate) use pattern_walk::looked_into;
 pub use pattern_walk::{reach, reach_into_strings};
+pub use scope::is_backend_default;
 pub(crate) use scope::{is_excused_member, is_ignored_key, is_unset};
 pub(crate) use single_rules::single_state;

@@ -122,7 +122,7 @@ pub fn is_unset(rules: &Rules, state: &RuleState, document: &Document, node: Nod
         NodeKind::Null => true,
         NodeKind::List => document.len(node) == 0,
         NodeKind::Map if optional.has("{}") => document.members(node).all(is_kept),
-        _ => !optional.has("{}") && is_argument(&state.resolved, optional, document, node),
+        _ => !optional.has("{}") && is_argument(own_words(&state.resolved), optional, document, node),
     }
 }
 
@@ -174,16 +174,25 @@ fn holds_only_ignored_keys(ignore_keys: &Term, document: &Document, node: NodeId
 
 /// Whether `backend-default` accepts a value. Without arguments, it accepts any.
 fn is_default(resolved: &ResolvedRules, term: &Term, document: &Document, node: NodeId) -> bool {
-    term.arguments.is_empty() || is_argument(resolved, term, document, node)
+    is_backend_default(own_words(resolved), term, document, node)
+}
+
+/// The same, if `words` are the keywords of the term's rule. Pass none if the value only inherits that rule.
+pub fn is_backend_default(words: &[Term], term: &Term, document: &Document, node: NodeId) -> bool {
+    term.arguments.is_empty() || is_argument(words, term, document, node)
+}
+
+/// The keywords of the rule that gives a path its scope, unless the path inherits it.
+fn own_words(resolved: &ResolvedRules) -> &[Term] {
+    match &resolved.scope {
+        Some((rule, true)) => &rule.words,
+        _ => &[],
+    }
 }
 
 /// Whether a value equals an argument of a scope keyword, as written or after the normalizers before that keyword.
-fn is_argument(resolved: &ResolvedRules, term: &Term, document: &Document, node: NodeId) -> bool {
-    let own_words = match &resolved.scope {
-        Some((rule, true)) => rule.words.as_slice(),
-        _ => &[],
-    };
-    let earlier = equalities(own_words.split(|word| word == term).next().unwrap_or_default());
+fn is_argument(words: &[Term], term: &Term, document: &Document, node: NodeId) -> bool {
+    let earlier = equalities(words.split(|word| word == term).next().unwrap_or_default());
 
     let is_one = |document: &Document, node| {
         let Some(value) = Scalar::at(document, node) else { return false };

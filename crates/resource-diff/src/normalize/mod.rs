@@ -5,6 +5,7 @@
 //! `crates/resource-diff/tests/normalizer_laws.rs`.
 
 mod absence;
+mod alias;
 mod documents;
 mod dotted_version;
 mod embedded;
@@ -35,7 +36,6 @@ pub use quantities::quantity as quantity_in_base_units;
 use crate::rules::{EqualityWord, Term, Word};
 use json_diff::diagnostic::Code;
 use json_diff::json::{Document, NodeId, NodeKind};
-use json_diff::path;
 use json_diff::pulumi_value::Scalar;
 
 /// Applies normalizers to both sides, chained from left to right.
@@ -122,6 +122,7 @@ fn apply_word<'d>(terms: &[Term], index: usize, value: NormalValue<'d>) -> Resul
 
     Ok(match (word, value) {
         (EqualityWord::Default, value) => with_default(term, &terms[..index], value),
+        (EqualityWord::Alias, value) => alias::aliased(&terms[..=index], value),
         (EqualityWord::OneOrMany, value) => one_or_many(value),
         (EqualityWord::Ref, value) => identity::reference(term, value),
         (EqualityWord::GcpIam, NormalValue::Scalar(scalar)) => match embedded::json(scalar)? {
@@ -152,11 +153,14 @@ fn with_default<'d>(term: &Term, earlier: &[Term], value: NormalValue<'d>) -> No
         return value;
     }
 
-    // The argument is normalized like any value. After a decoder, it is already the decoded text.
-    let is_decoder = |term: &Term| term.word.equality().and_then(embedded::coding).is_some();
-    let after_decoder = earlier.rsplit(is_decoder).next().unwrap_or_default();
     let argument = || NormalValue::Scalar(Scalar::of(default));
-    as_written(after_decoder, argument()).unwrap_or_else(|_| argument())
+    as_written(after_decoder(earlier), argument()).unwrap_or_else(|_| argument())
+}
+
+/// The normalizers that an argument passes through. After a decoder, it is already the decoded text.
+fn after_decoder(terms: &[Term]) -> &[Term] {
+    let is_decoder = |term: &Term| term.word.equality().and_then(embedded::coding).is_some();
+    terms.rsplit(is_decoder).next().unwrap_or_default()
 }
 
 /// Applies a scalar-to-scalar normalizer.
@@ -183,7 +187,6 @@ fn scalar_form<'d>(word: EqualityWord, term: &Term, value: Scalar<'d>) -> Scalar
         EqualityWord::SshKey => {
             embedded::respelled(value, |text| embedded::ssh_key(text, !term.has("ignore-comment")))
         }
-        EqualityWord::Alias => aliased(value, &term.arguments),
         _ => canonical_notation(word, term, identity::named(word, term, value)),
     }
 }
@@ -274,12 +277,6 @@ fn is_filled_list(document: &Document, node: NodeId) -> bool {
 
 fn only_element(document: &Document, list: NodeId) -> Option<NodeId> {
     if document.len(list) == 1 { document.elements(list).next() } else { None }
-}
-
-/// Maps each synonym to the first one.
-fn aliased<'d>(value: Scalar<'d>, names: &[path::Literal]) -> Scalar<'d> {
-    let is_one = names.iter().any(|name| Scalar::of(name) == value);
-    if let (true, Some(first)) = (is_one, names.first()) { Scalar::of(first) } else { value }
 }
 
 #[cfg(test)]

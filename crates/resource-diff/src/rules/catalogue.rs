@@ -589,7 +589,7 @@ pub const CATALOGUE: &[CatalogueEntry] = &[
     ], [("\"abc\"", "\"ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad\""),
         ("\"abd\"", "\"ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad\"")]),
     equality(EqualityWord::Alias, Cause::Identity, ("alias", Arguments::Values, "alias(\"SINGLE_USER\", \"DEDICATED\")"), [
-        "Treats all of its arguments as equal.",
+        "Treats all of its arguments as equal. They pass through the normalizers before it.",
         "The values are documented synonyms.",
         "The mapping can change, such as a key alias that can be reassigned.",
         "",

@@ -162,3 +162,32 @@ fn a_default_does_not_make_an_omitted_property_of_a_state_managed() {
         {"a": "{\"engine\":2}"}, {} => Replace;
     }
 }
+
+#[test]
+fn the_arguments_of_alias_pass_through_the_normalizers_before_it() {
+    table! {
+        rules {"a": ["immutable", "case-insensitive", "alias(\"UTF8\", \"UTF-8\")"], "d": ["duration", "alias(\"1h\", \"hourly\")"]}
+        {"a": "UTF8"}, {"a": "UTF-8"}  => NoOp;
+        {"a": "utf8"}, {"a": "Utf-8"}  => NoOp;
+        {"a": "UTF8"}, {"a": "UTF-16"} => Replace;
+        {"d": "60m"},  {"d": "hourly"} => NoOp;
+        {"d": "61m"},  {"d": "hourly"} => Update;
+
+        rules {"a": ["alias(\"x\", \"y\")", "alias(\"y\", \"z\")"], "j": ["json", "alias(\"{}\", \"none\")"], "b": ["base64", "alias(\"on\", \"yes\")"]}
+        {"a": "x"},    {"a": "z"}    => NoOp;
+        {"a": "y"},    {"a": "z"}    => NoOp;
+        {"j": "{ }"},  {"j": "none"} => NoOp;
+        {"j": "[]"},   {"j": "none"} => Update;
+        {"b": "b24="}, {"b": "eWVz"} => NoOp;
+    }
+}
+
+#[test]
+fn a_long_chain_of_aliases_joins_its_ends() {
+    use crate::table::{Outcome, outcome};
+
+    let terms: Vec<String> = (0..40).map(|name| format!(r#""alias({name}, {})""#, name + 1)).collect();
+    let rules = format!(r#"{{"a": [{}]}}"#, terms.join(","));
+
+    assert_eq!(outcome(&rules, r#"{"a": 0}"#, r#"{"a": 40}"#), Outcome::NoOp);
+}

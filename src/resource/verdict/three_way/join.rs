@@ -29,7 +29,7 @@ use json_diff::kinds::{ChangeKind, Dialect};
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value::{Equality, Scalar};
 use json_diff::sort::Gather;
-use resource_diff::compare::{Difference, Differences, canonical_text, compare};
+use resource_diff::compare::{Difference, Differences, canonical_text, compare, is_backend_default};
 use resource_diff::normalize;
 use resource_diff::rules::{EqualityWord, ResolvedRules, Rule, Rules, Scope, Term, Word};
 use std::collections::{BTreeMap, BTreeSet};
@@ -143,12 +143,14 @@ impl JoinedDifference {
         !is_there(&self.old, self.values.old) && !is_there(&self.new, self.values.new)
     }
 
-    /// The backend default rules that cover a key below the path.
-    pub fn rules_at_key(&self, key: &str) -> impl Iterator<Item = &Term> {
-        let steps = self.path.0.iter().cloned().chain([Step::Key(key.to_owned())]);
-        let path = Path(steps.collect());
-        let is_default = |term: &&Term| term.word == Word::Scope(Scope::BackendDefault);
-        self.rules.covering(&path).into_iter().flat_map(|rule| &rule.words).filter(is_default)
+    /// Whether a `backend-default` rule that covers a path accepts the remote value there.
+    pub fn has_backend_default(&self, path: &Path, node: NodeId) -> bool {
+        let Some(remote) = &self.remote else { return false };
+        self.rules.covering(path).into_iter().any(|rule| {
+            let own_words = if rule.pattern.0.len() == path.0.len() { rule.words.as_slice() } else { &[] };
+            let mut terms = rule.words.iter().filter(|term| term.word == Word::Scope(Scope::BackendDefault));
+            terms.any(|term| is_backend_default(own_words, term, remote, node))
+        })
     }
 }
 

@@ -6,6 +6,7 @@
 use super::join::JoinedDifference;
 use crate::schema::{Action, Classification, FieldAction, Override, SettledBy, ThreeWayPolicy};
 use json_diff::json::{Document, NodeId, NodeKind};
+use json_diff::path::{Path, Step};
 use json_diff::pulumi_value::Scalar;
 use resource_diff::normalize;
 use resource_diff::rules::{Cost, Scope, Term, Word};
@@ -207,29 +208,16 @@ fn backend_default_object(difference: &JoinedDifference) -> Option<PolicyDecisio
     }
 
     let has_only_defaults = remote.members(node).all(|member| {
-        difference.rules_at_key(&remote.text(member.key)).any(|term| is_one_of(term, remote, member.value))
+        let steps = difference.path.0.iter().cloned().chain([Step::Key(remote.text(member.key))]);
+        difference.has_backend_default(&Path(steps.collect()), member.value)
     });
     has_only_defaults.then(|| skip(PolicyStep::BackendDefault, "backend_default"))
 }
 
 fn backend_default_value(difference: &JoinedDifference) -> Option<PolicyDecision> {
-    let remote = difference.remote.as_ref()?;
     let node = difference.values.remote?;
-    if !difference.is_unset() {
-        return None;
-    }
-
-    let mut terms = difference.rules(Word::Scope(Scope::BackendDefault));
-    terms
-        .any(|term| is_one_of(term, remote, node))
-        .then(|| skip(PolicyStep::BackendDefault, "backend_default"))
-}
-
-/// Whether a value is one of the arguments. Always true without any.
-fn is_one_of(term: &Term, document: &Document, node: NodeId) -> bool {
-    let value = Scalar::at(document, node);
-    let is = |argument| value.as_ref().is_some_and(|value| *value == Scalar::of(argument));
-    term.arguments.is_empty() || term.arguments.iter().any(is)
+    let is_default = difference.is_unset() && difference.has_backend_default(&difference.path, node);
+    is_default.then(|| skip(PolicyStep::BackendDefault, "backend_default"))
 }
 
 fn same_by_words(difference: &JoinedDifference) -> Option<PolicyDecision> {
