@@ -2,18 +2,12 @@
 // The tool's preview command: it prints the report, writes a comment and a page, and applies a gate.
 
 import { writeFile } from "node:fs/promises";
-import { gate, review, secret, toMarkdown, toText } from "whyreplace";
+import { gate, review, toMarkdown, toText } from "whyreplace";
 import { toHtml } from "whyreplace/html";
 import { facts } from "whyreplace/provider-facts";
 import { plan } from "./planner.mjs";
-import { rules } from "./rules.mjs";
-import { ACTUAL, DEPLOYED_TYPES, DESIRED, LAST_INPUTS, Redacted } from "./world.mjs";
-
-/**
- * A report shows values, so each password is marked as a secret when it is unwrapped.
- * @type {(key: string, value: unknown) => unknown}
- */
-const replacer = (_key, value) => (value instanceof Redacted ? secret(value.reveal()) : value);
+import { replacer, rules } from "./rules.mjs";
+import { ACTUAL, DEPLOYED_TYPES, DESIRED, LAST_INPUTS } from "./world.mjs";
 
 // The edit under review: the network gets another address range.
 const desired = DESIRED.map((each) => (each.type === "Vpc" ? { ...each, cidr: "10.1.0.0/16" } : each));

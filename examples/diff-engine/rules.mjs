@@ -1,6 +1,7 @@
 // @ts-check
 // Describes how the cloud API treats each property.
 
+import { secret } from "whyreplace/diff";
 import { Redacted } from "./world.mjs";
 
 export const rules = {
@@ -21,6 +22,7 @@ export const rules = {
 
 /**
  * Unwraps each password. Without this, `diff` throws, because the wrapper's JSON hides every change.
+ * `secret` keeps the password out of reports.
  * @type {(key: string, value: unknown) => unknown}
  */
-export const replacer = (_key, value) => (value instanceof Redacted ? value.reveal() : value);
+export const replacer = (_key, value) => (value instanceof Redacted ? secret(value.reveal()) : value);

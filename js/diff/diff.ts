@@ -1,6 +1,6 @@
 // Passes objects to `resource_diff::diff`, which makes the decision.
 
-import { type Ignored, jsonText } from "../bridge/encode.js";
+import { type Ignored, jsonText, UNWRAP } from "../bridge/encode.js";
 import { encodePair, likenessOf } from "../bridge/encode-pair.js";
 import { isIgnored, missingKeyTest, type PathTest, type SampleTest } from "../bridge/ignored.js";
 import { liveValues, unwrapSecrets } from "../bridge/live-values.js";
@@ -70,7 +70,7 @@ function encodeAll(old: object, now: object, options: DiffOptions, likeness: Lik
 
   const response = (name: "live" | "liveAfterApply") => {
     const document = options[name];
-    if (document === undefined) return undefined;
+    if (options.live === undefined || document === undefined || document === null) return undefined;
 
     let lacksKey: PathTest | undefined;
     const has: Ignored["has"] = (steps, path) => {
@@ -84,7 +84,7 @@ function encodeAll(old: object, now: object, options: DiffOptions, likeness: Lik
   const hidden = values.warnings[0];
   if (hidden !== undefined) {
     const name = hidden.document === "plan" ? "a response" : hidden.document;
-    throw new TypeError(`${name}: ${hidden.message}; pass a \`replacer\` that returns its data`);
+    throw new TypeError(`${name}: ${hidden.message}; ${UNWRAP}`);
   }
   return texts;
 }

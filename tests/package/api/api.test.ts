@@ -221,6 +221,7 @@ describe("inputs", () => {
   class Live {
     diff() {}
   }
+  const unwrap = "pass a `replacer` that returns its data, or `secret(data)` if that is sensitive";
   const bytes = new Uint16Array([1]);
   const output = {
     __pulumiOutput: true,
@@ -236,10 +237,10 @@ describe("inputs", () => {
     [new Headers({ a: "1" }), "a Headers: use Object.fromEntries() first"],
     [new Set([1]), "a Set: convert it to an array first"],
     [bytes, "a Uint16Array: convert it to an array first"],
-    [/a/, "a RegExp: pass plain data instead"],
-    [new DataView(bytes.buffer), "a DataView: pass plain data instead"],
-    [Object.assign(new Error("no such file"), { code: "ENOENT" }), "an Error: pass plain data instead"],
-    [new Live(), "a Live: pass plain data instead"],
+    [/a/, `a RegExp: ${unwrap}`],
+    [new DataView(bytes.buffer), `a DataView: ${unwrap}`],
+    [Object.assign(new Error("no such file"), { code: "ENOENT" }), `an Error: ${unwrap}`],
+    [new Live(), `a Live: ${unwrap}`],
     [{ toJSON: () => new Set([1]) }, "a Set: convert it to an array first"],
   ])("%o is refused: its content is not in its fields", (value, what) => {
     expect(() => whyreplace.compare(value, value)).toThrow(new TypeError(`old is ${what}`));

@@ -190,7 +190,7 @@ describe("whyreplace/diff", () => {
   test.each(Object.values(ENTRIES))("%s has exactly three exports", (entry) => {
     const script = `const entry = require("./node_modules/whyreplace/dist/package/${entry}");
       console.log(JSON.stringify(Object.keys(entry).sort()));`;
-    expect(JSON.parse(run(script))).toEqual(["diff", "init", "unknown"]);
+    expect(JSON.parse(run(script))).toEqual(["diff", "init", "secret", "unknown"]);
   });
 
   test.each([
