@@ -4,17 +4,15 @@ import { kindOf } from "../bridge/encode.js";
 import { type Check, checkFields, OLD_IS, REPLACER, TYPE } from "../bridge/option-checks.js";
 import type { DiffOptions } from "./types.js";
 
-const RESPONSE: Check = [
-  (value) => otherKind(value) === undefined,
-  "an object; if the resource is gone, create it instead of calling diff",
-];
-
 const OPTIONS: Record<keyof DiffOptions, Check> = {
   rules: [(value) => otherKind(value) === undefined, "an object; parse a rule file first"],
   type: TYPE,
   oldIs: OLD_IS,
-  live: RESPONSE,
-  liveAfterApply: RESPONSE,
+  live: [
+    (value) => otherKind(value) === undefined,
+    "an object; if the resource is gone, create it instead of calling diff",
+  ],
+  liveAfterApply: [(value) => value === null || otherKind(value) === undefined, "an object or null"],
   replacer: REPLACER,
 };
 
@@ -29,13 +27,12 @@ export function checkOptions(options: DiffOptions): void {
 }
 
 /** Checks the options that say where the documents come from. */
-function checkSources({ oldIs, live, liveAfterApply }: DiffOptions): void {
+function checkSources({ oldIs, live }: DiffOptions): void {
   if (live !== undefined) {
     if (oldIs === "state") throw new TypeError('with "live", old must be the last inputs; omit "oldIs"');
     return;
   }
 
-  if (liveAfterApply !== undefined) throw new TypeError('the option "liveAfterApply" requires "live"');
   if (oldIs === undefined) {
     throw new TypeError(
       'the option "oldIs" is required without "live": "inputs" if old has the previous inputs, or "state" if it has outputs too',

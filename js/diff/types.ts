@@ -18,7 +18,7 @@ interface WithLive {
   /** The current response of the service, in the shape of the inputs. `old` must be the last inputs. */
   live: object;
   /** The response after the last successful creation or update. Drift that it has too is not sent again. */
-  liveAfterApply?: object | undefined;
+  liveAfterApply?: object | null | undefined;
   oldIs?: "inputs" | undefined;
 }
 
@@ -26,7 +26,8 @@ interface WithoutLive {
   /** `"state"` ignores the top-level keys that only `old` has. With `"inputs"`, they count as removed. */
   oldIs: "inputs" | "state";
   live?: object | undefined;
-  liveAfterApply?: object | undefined;
+  /** Ignored without `live`. */
+  liveAfterApply?: object | null | undefined;
 }
 
 /** Plain data that holds keys, and never a value. A Pulumi dynamic provider can return it from `diff`. */

@@ -26,10 +26,10 @@ export interface PlanEntry {
   old?: object | null | undefined;
   /** The desired properties, with {@link unknown} for those that are known after apply. Omit them for a deletion. */
   new?: object | null | undefined;
-  /** The service's current response, as for `diff`. `old` must be the last inputs. No report shows a value from it. */
-  live?: object | undefined;
-  /** Its response after the last successful creation or update. Requires `live`. */
-  liveAfterApply?: object | undefined;
+  /** The service's current response, as for `diff`. `old` must be the last inputs. No report shows a value from it. Only a creation may have null. */
+  live?: object | null | undefined;
+  /** Its response after the last successful creation or update. Ignored without `live`. */
+  liveAfterApply?: object | null | undefined;
   /** `"state"` if `old` came from the cloud API, so that top-level properties that `new` omits are not removed. */
   oldIs?: OldIs | undefined;
   /** The addresses of the resources from which its values come. */

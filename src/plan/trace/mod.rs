@@ -31,6 +31,7 @@ mod review;
 mod secrets;
 mod set;
 mod summary;
+mod unrepaired_drift;
 mod values;
 
 pub use analysis::analyzed::{CausalAttribute, Diagnosis, InputChange};

@@ -7,10 +7,8 @@ use crate::schema::diagnostics::diagnostics;
 use crate::schema::{Action, Diagnostic, Input, Resource, Severity, Stack};
 use crate::secrets::{TableRedactor, redacted_problems};
 use json_diff::diagnostic::{Code, Problem};
-use json_diff::path::Path;
 use json_diff::sort::Gather;
 use resource_diff::mistakes::{RuleUsage, rule_mistakes};
-use resource_diff::name_list::listed;
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
@@ -76,21 +74,6 @@ impl ReviewedPlan {
         rule_mistakes(sites, &usage.unused, &|_| false)
     }
 
-    fn unrepaired_drift(&self, id: ChangeId) -> Option<Problem> {
-        let change = &self.changes()[id];
-        if !change.has_live_object() {
-            return None;
-        }
-
-        let paths: Vec<String> =
-            self.resource(id)?.decision().drift.unrepaired.iter().map(Path::to_string).collect();
-        let message = || {
-            let paths = listed(paths.iter().map(String::as_str), ", ");
-            format!("`{}` has drift that no update repairs, in {paths}", change.address)
-        };
-        (!paths.is_empty()).then(|| Problem::new(Code::DriftUnrepaired, message(), None))
-    }
-
     /// Problems with the plan and its values.
     pub(super) fn diagnostics(&self) -> Vec<Diagnostic> {
         let plan = &self.inputs.plan;
@@ -100,7 +83,6 @@ impl ReviewedPlan {
         problems.retain(|problem| problem.span.is_none() || !named.contains(&problem.identity()));
         problems.extend(self.problems.iter().cloned());
         problems.extend(self.update_problems());
-        problems.extend(self.ids().filter_map(|id| self.unrepaired_drift(id)));
         for (change, decided) in
             plan.changes.iter().zip(&self.resources).filter(|(_, decided)| decided.is_readable)
         {

@@ -2,11 +2,13 @@
 
 use super::evaluate::cache::CacheBudget;
 use super::id::ChangeId;
+use super::unrepaired_drift::DriftTime;
 use super::{ReviewedPlan, summary};
 use crate::model::{ResourceChange, Section, ToolProfile};
 use crate::read::DEFAULT_STACK;
 use crate::schema::{Diagnostic, Format, Options, Report, Resource, Stack};
 use crate::secrets::SecretTexts;
+use json_diff::sort::Order;
 use std::rc::Rc;
 
 /// A plan and the name of its input. The only input of a report has no name.
@@ -183,6 +185,15 @@ impl PlanSet {
         for (name, diagnostics) in unread.chain(read) {
             all.extend(diagnostics.into_iter().map(|each| Diagnostic { source: name.cloned(), ..each }));
         }
+
+        let mut drift_notes = Vec::new();
+        for SetMember { name, plan, .. } in &self.members {
+            let named =
+                |(time, note): (DriftTime, Diagnostic)| (time, Diagnostic { source: name.clone(), ..note });
+            drift_notes.extend(plan.drift_notes().into_iter().map(named));
+        }
+        drift_notes.order_by_key(|(time, _)| *time);
+        all.extend(drift_notes.into_iter().map(|(_, note)| note));
         all
     }
 }

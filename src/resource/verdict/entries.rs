@@ -25,7 +25,7 @@ use resource_diff::decide::{DecidedSites, SiteDecision};
 pub fn settle(sites: &mut DecidedSites, documents: &Documents, plan_metadata: &PlanMetadata) -> LiveDrift {
     let Some(live) = &plan_metadata.live else { return LiveDrift::default() };
     let edits = sites.decisions.clone();
-    let LiveDrift { repaired, unrepaired } = live.settle(sites);
+    let LiveDrift { repaired, unrepaired, rewritten } = live.settle(sites);
     record_cancellations(sites, edits);
 
     let shown = |paths: Vec<Path>| {
@@ -41,7 +41,7 @@ pub fn settle(sites: &mut DecidedSites, documents: &Documents, plan_metadata: &P
 
     let mut repaired = shown(repaired);
     repaired.retain(|path| !edited.cover(path));
-    LiveDrift { repaired, unrepaired: shown(unrepaired) }
+    LiveDrift { repaired, unrepaired: shown(unrepaired), rewritten: shown(rewritten) }
 }
 
 /// Hides the cancelled `edits` from explanations, which read the differences. A list in which a removal still forces

@@ -1,7 +1,7 @@
 // `diff` and plan entries with a live object. crates/resource-diff/tests/decision/live.rs has the decisions.
 
 import { expect, test } from "vitest";
-import { gate, type PlanEntry, review, secret, toMarkdown, toText } from "whyreplace";
+import { gate, type PlanEntry, review, reviewStacks, secret, toMarkdown, toText } from "whyreplace";
 import { type DiffOptions, diff } from "whyreplace/diff";
 import { randomResource } from "../../support/random-resources.js";
 import { scaled } from "../../support/sampling.js";
@@ -119,9 +119,43 @@ test.each<[string, Partial<Record<keyof PlanEntry, unknown>>]>([
   ["a null live object", { live: null }],
   ["text as the live object", { live: "{}" }],
   ["a live object beside a state", { live: inputs, oldIs: "state" }],
-  ["liveAfterApply alone", { liveAfterApply: inputs }],
+  ["text as liveAfterApply", { live: inputs, liveAfterApply: "{}" }],
 ])("no gate passes an entry with %s", (_, entry) => {
   expect(gate(planOf(entry as PlanEntry), { failOn: ["any"] }).result).toBe("undecided");
+});
+
+test.each<[string, Partial<PlanEntry>, string]>([
+  ["liveAfterApply alone", { liveAfterApply: { hours: 1 } }, "no-op"],
+  ["a null liveAfterApply", { live: inputs, liveAfterApply: null }, "no-op"],
+  ["a creation and a null live object", { action: "create", live: null, liveAfterApply: inputs }, "create"],
+])("an entry with %s is read", (_, entry, action) => {
+  const plan = planOf(entry);
+
+  expect(plan.diagnostics).toEqual([]);
+  expect(plan.resources[0]?.verdict.action).toBe(action);
+  expect(gate(plan, { failOn: ["stateful"] }).result).toBe("passed");
+});
+
+test("drift that came after the apply is noted first, also across plans", () => {
+  const entry = (address: string, live: object, liveAfterApply?: object): PlanEntry => {
+    const sent = { name: "A", zone: "a" };
+    return { address, old: sent, new: sent, live, liveAfterApply };
+  };
+  const rewritten = { name: "a", zone: "a" };
+  const lists = [
+    [entry("rewritten", rewritten, rewritten), entry("unknown", rewritten)],
+    [entry("drifted", { name: "a", zone: "b" }, rewritten)],
+  ];
+  const options = { rules: { "*": { "*": "immutable" } } };
+  const named = lists.map((input, index) => ({ name: `plan-${index}`, input }));
+
+  for (const { diagnostics } of [review(lists.flat(), options), reviewStacks(named, options)]) {
+    expect(diagnostics.map(({ message }) => message.match(/(?<=`)\w+(?=`)/g))).toEqual([
+      ["drifted", "zone", "name"],
+      ["unknown", "name"],
+      ["rewritten", "name"],
+    ]);
+  }
 });
 
 test.each<[string, Partial<PlanEntry>, string[]]>([

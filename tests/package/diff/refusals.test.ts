@@ -2,8 +2,7 @@
 // crates/resource-diff/tests has the engine's refusals.
 
 import { expect, test } from "vitest";
-import { secret } from "whyreplace";
-import { diff } from "whyreplace/diff";
+import { diff, secret } from "whyreplace/diff";
 
 /** No message may quote it. */
 const VALUE = "hunter2";
@@ -20,6 +19,13 @@ const withOptions = (options: object) => call(SAME, SAME, {}, options);
 class Redacted {
   toJSON() {
     return "<redacted>";
+  }
+}
+
+class Wrapper {
+  readonly #text = VALUE;
+  reveal() {
+    return this.#text;
   }
 }
 
@@ -50,6 +56,7 @@ const MISTAKES = {
   "no type": withOptions({ rules: { topic: {} } }),
   "a type without an entry": withOptions({ type: "constructor", rules: { "*": {}, topic: {} } }),
   "hidden state": call(SAME, { key: new Redacted() }),
+  "a wrapper with a private field": call(SAME, { key: new Wrapper() }),
   "an invalid Date": call(SAME, { key: new Date(Number.NaN) }),
   "a value that JSON lacks": call(SAME, { key: [Number.NaN] }),
   "too much nesting": call(SAME, nested(10_001)),
@@ -65,7 +72,8 @@ const MISTAKES = {
   }),
   "a null live object": withOptions({ live: null }),
   "a live object beside a state": withOptions({ live: SAME, ...STATE }),
-  "liveAfterApply alone": withOptions({ liveAfterApply: SAME }),
+  "liveAfterApply alone": withOptions({ liveAfterApply: SAME, oldIs: undefined }),
+  "text as liveAfterApply": withOptions({ live: SAME, liveAfterApply: VALUE }),
   "hidden state in a response": withOptions({ live: { key: new Redacted() } }),
   "a local cost against state": call(SAME, { key: "b" }, { key: "immutable(local)" }, STATE),
 };
@@ -94,6 +102,8 @@ test("each message names the mistake and a remedy", async () => {
 
 test.each([
   ["an empty entry", withOptions({ type: "queue", rules: { queue: {}, topic: {} } }), "no-op"],
+  ["liveAfterApply without live", withOptions({ liveAfterApply: { key: new Redacted() } }), "no-op"],
+  ["a null liveAfterApply", withOptions({ live: { key: "b" }, liveAfterApply: null }), "update"],
   ["any type, if the rules name none", withOptions({ type: "queue" }), "no-op"],
   [
     "an ignored key in a secret",

@@ -5,6 +5,7 @@
 
 use super::differences::{Difference, Differences};
 use super::equality::scalars;
+use super::old_role::OldRole;
 use crate::kinds::{Classification, SettledBy};
 use crate::normalize::{self, NormalPair, NormalValue};
 use crate::rules::{EqualityWord, Term, has_equality};
@@ -63,9 +64,13 @@ impl Differences {
     }
 
     /// The differences inside a site that is one difference only because a side is secret, if rules lead
-    /// there, and one of them has an effect. Their paths are sensitive.
+    /// there or added keys are sought, and one of them has an effect. Their paths are sensitive.
     pub(crate) fn inside_secret(&self, site: DiffSite) -> Option<Differences> {
-        if self.is_plain(site) || !self.rules().patterns().lead_inside(self.rule_state(site.path).level()) {
+        let is_searched = || {
+            self.rules().patterns().lead_inside(self.rule_state(site.path).level())
+                || self.old_role() == OldRole::Watched
+        };
+        if self.is_plain(site) || !is_searched() {
             return None;
         }
 

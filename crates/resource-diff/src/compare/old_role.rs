@@ -30,6 +30,8 @@ pub enum OldRole {
     LastInputs,
     /// A response that is searched for drift.
     Drifted,
+    /// The same, but a key that only it has counts inside a document that a rule parses.
+    Watched,
     /// A response that must confirm an edit, so those keywords excuse no difference either.
     Confirming {
         /// Whether `"3"` confirms `3`.
@@ -57,7 +59,11 @@ impl OldRole {
     }
 
     pub(super) fn is_response(self) -> bool {
-        matches!(self, OldRole::Drifted | OldRole::Confirming { .. })
+        self.shows_drift() || matches!(self, OldRole::Confirming { .. })
+    }
+
+    pub(super) fn shows_drift(self) -> bool {
+        matches!(self, OldRole::Drifted | OldRole::Watched)
     }
 
     /// Whether the keys that only the old document has are the service's.
@@ -68,7 +74,7 @@ impl OldRole {
 
     /// Whether a response has the input in another type.
     pub(super) fn converts(self, old: &Scalar, new: &Scalar) -> bool {
-        if !matches!(self, OldRole::Drifted | OldRole::Confirming { converts_types: true }) {
+        if !self.shows_drift() && !matches!(self, OldRole::Confirming { converts_types: true }) {
             return false;
         }
 

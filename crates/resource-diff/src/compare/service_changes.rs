@@ -12,7 +12,7 @@ use super::old_role::OldRole;
 use super::scope;
 use crate::normalize::{self, NormalValue};
 use crate::rules::{EqualityWord, Scope, has_equality};
-use json_diff::diff::{DiffSite, Side};
+use json_diff::diff::{DiffSite, PathId, Side};
 use json_diff::kinds::ChangeKind;
 use json_diff::pulumi_value::Scalar;
 
@@ -26,7 +26,7 @@ impl Differences {
     pub(super) fn is_made_by_service(&self, site: DiffSite) -> bool {
         let (role, resolved) = (self.old_role(), &self.rule_state(site.path).resolved);
         let has_scope = |scope| resolved.scope(scope).is_some();
-        if role == OldRole::Drifted && (has_scope(Scope::WriteOnly) || has_scope(Scope::IgnoreRemote)) {
+        if role.shows_drift() && (has_scope(Scope::WriteOnly) || has_scope(Scope::IgnoreRemote)) {
             return true;
         }
 
@@ -40,14 +40,27 @@ impl Differences {
             && !is_input
             && !has_scope(Scope::Optional)
             && !has_equality(resolved.equalities(), EqualityWord::Default);
+        let is_watched = || role == OldRole::Watched && self.is_below(site.path, EqualityWord::parses);
         match [Side::Old, Side::New].map(|side| self.normal_value(site, side).map(|(value, _)| value)) {
-            [_, Some(NormalValue::Missing)] => may_be_omitted,
+            [_, Some(NormalValue::Missing)] => may_be_omitted && !is_watched(),
             [Some(NormalValue::Missing), Some(NormalValue::Scalar(Scalar::Null))] => {
                 may_be_omitted && role.is_response()
             }
             [Some(NormalValue::Scalar(old)), Some(NormalValue::Scalar(new))] => role.converts(&old, &new),
             _ => false,
         }
+    }
+
+    /// Whether a path is inside a value that has such a normalizer.
+    pub(crate) fn is_below(&self, mut path: PathId, is_wanted: fn(EqualityWord) -> bool) -> bool {
+        while path != PathId::ROOT {
+            path = self.paths.parent(path);
+            let terms = self.rule_state(path).resolved.equalities();
+            if terms.iter().any(|term| term.word.equality().is_some_and(is_wanted)) {
+                return true;
+            }
+        }
+        false
     }
 
     /// Whether a `write-only` value is added to inputs that may merely have lost it.

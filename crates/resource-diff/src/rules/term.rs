@@ -71,7 +71,7 @@ impl Term {
         refused(match entry.takes {
             Arguments::Nothing => format!("`{name}` takes no arguments"),
             Arguments::Value if arguments.iter().any(is_empty) => {
-                "use `empty-is-missing` to treat an empty list or object as unset".to_owned()
+                "use `empty-is-missing` to treat an empty list or object as unset, and add `optional` to detect its drift".to_owned()
             }
             takes => format!("`{name}` takes {}", takes.described()),
         })
@@ -297,7 +297,10 @@ mod tests {
             ("default", "`default` takes a string, a number, true, false or null"),
             ("default(a)", "`default` takes a string, a number, true, false or null"),
             ("default(1, 2)", "`default` takes a string, a number, true, false or null"),
-            ("default([])", "use `empty-is-missing` to treat an empty list or object as unset"),
+            (
+                "default([])",
+                "use `empty-is-missing` to treat an empty list or object as unset, and add `optional` to detect its drift",
+            ),
             ("default(1", "missing closing parenthesis after `default`"),
             (
                 "default(\"1)",

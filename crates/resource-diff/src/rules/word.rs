@@ -306,6 +306,11 @@ impl EqualityWord {
         )
     }
 
+    /// Whether it parses a string into a list or an object.
+    pub(crate) fn parses(self) -> bool {
+        self.reads_json() || self == EqualityWord::Yaml
+    }
+
     /// Whether it parses strings as JSON.
     pub fn reads_json(self) -> bool {
         self == EqualityWord::Json || self.is_of_documents()

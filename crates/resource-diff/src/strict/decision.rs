@@ -105,7 +105,9 @@ fn result(sites: &DecidedSites, drift: &LiveDrift) -> Diff {
         changed_keys,
         replaces,
         delete_before_replace: sites.deletes_first(&|_| true),
-        unrepaired: sorted_names(drift.unrepaired.iter().map(Path::to_string).collect()),
+        unrepaired: sorted_names(
+            drift.unrepaired.iter().chain(&drift.rewritten).map(Path::to_string).collect(),
+        ),
         stables,
         type_mismatches: type_mismatches(sites),
     }

@@ -13,6 +13,7 @@
 //!
 //! An *edit* is a difference between the last and the new inputs. A *gap* is one between a response and inputs.
 
+use super::added_keys::{added_keys, without_indexes};
 use super::comparison::{decide_documents, properties};
 use super::error::{DiffError, DiffInput};
 use super::places::{Places, place};
@@ -25,7 +26,7 @@ use crate::rules::{ResolvedRules, RuleState, Scope};
 use json_diff::diff::{DocumentPair, PairId, PathPart, Side};
 use json_diff::json::{Document, Limits};
 use json_diff::kinds::{ChangeKind, Dialect};
-use json_diff::path::{Path, PathSyntax, Step};
+use json_diff::path::{Path, PathSyntax};
 use json_diff::pulumi_value;
 use json_diff::sort::Order;
 use std::cell::LazyCell;
@@ -54,8 +55,10 @@ pub struct LiveObject {
 pub struct LiveDrift {
     /// The drift that an update repairs.
     pub repaired: Vec<Path>,
-    /// The drift that only a replacement could repair, or that the last apply left.
+    /// The drift that only a replacement could repair, unless it is `rewritten`.
     pub unrepaired: Vec<Path>,
+    /// The drift that the last apply left. No update repairs it either.
+    pub rewritten: Vec<Path>,
 }
 
 /// The places of the new inputs that the live object does not confirm.
@@ -82,16 +85,28 @@ impl LiveObject {
         self.cancel_replacements(edits);
 
         let left_by_apply = self.left_by_apply(edits);
-        let replaced = edits.properties(SiteDecision::forces_replace);
         let mut drift = LiveDrift::default();
         for (decision, gap) in
             gaps(edits, &self.now, Side::New, OldRole::Drifted).contexts(SiteDecision::is_real)
         {
-            if !decision.forces_replace() && left_by_apply.binary_search(&identity(&gap)).is_err() {
-                drift.repaired.push(repaired_path(&gap));
-            } else if replaced.binary_search(&gap.property()).is_err() {
+            if left_by_apply.binary_search(&identity(&gap)).is_ok() {
+                drift.rewritten.push(gap.path());
+            } else if decision.forces_replace() {
                 drift.unrepaired.push(gap.path());
+            } else {
+                drift.repaired.push(repaired_path(&gap));
             }
+        }
+
+        let added = self.after_apply.iter().flat_map(|after_apply| added_keys(edits, &self.now, after_apply));
+        for (path, needs_replacement) in added {
+            let paths = if needs_replacement { &mut drift.unrepaired } else { &mut drift.repaired };
+            paths.push(path);
+        }
+
+        let replaced = edits.properties(SiteDecision::forces_replace);
+        for paths in [&mut drift.unrepaired, &mut drift.rewritten] {
+            paths.retain(|path| replaced.binary_search(&path.first_name()).is_err());
         }
         drift
     }
@@ -225,11 +240,8 @@ fn is_empty(context: &SiteContext, side: Side) -> bool {
 
 /// The two values of a gap, and its path without indexes, since elements may move.
 fn identity(gap: &SiteContext) -> Vec<u8> {
-    let mut path = gap.path();
-    path.0.retain(|step| matches!(step, Step::Key(_)));
-
     let DocumentPair { old, new, .. } = gap.differences.pair_at(gap.site.path);
-    let mut identity = path.to_string().into_bytes();
+    let mut identity = without_indexes(gap).to_string().into_bytes();
     for (document, node) in [(old, gap.old), (new, gap.new)] {
         let (rules, no_rules) = (gap.differences.rules(), RuleState::default());
         let text = node.and_then(|node| canonical_text(rules, Dialect::Json, document, node, &no_rules));

@@ -114,6 +114,69 @@ fn drift_updates_unless_the_last_apply_left_it() {
 }
 
 #[test]
+fn a_key_that_appears_in_a_parsed_string_after_the_apply_is_drift() {
+    live_table! {
+        rules {"*": "json", "y": "yaml", "i": ["json", "immutable"]}
+        {"a": "{}"},       {"a": "{}"},       {"a": "{\"k\":1}"},         {"a": "{}"}        => Update, {"changedKeys": ["a"]};
+        {"a": {}},         {"a": {}},         {"a": "{\"k\":1}"},         {"a": "{}"}        => Update;
+        {"a": "{}"},       {"a": "{}"},       {"a": {"k": 1}},            {"a": {}}          => Update;
+        {"a": "[{}]"},     {"a": "[{}]"},     {"a": "[{\"k\":1}]"},       {"a": "[{}]"}      => Update;
+        {"a": "{}"},       {"a": "{}"},       {"a": "{\"v\":2,\"k\":1}"}, {"a": "{\"v\":1}"} => Update;
+        {"a": "{}"},       {"a": "{}"},       {"a": "{\"m\":{\"k\":1}}"}, {"a": "{\"m\":{}}"} => Update;
+        {"y": "n: 1"},     {"y": "n: 1"},     {"y": "n: 1\nk: 1"},        {"y": "n: 1"}      => Update;
+        {"i": "{}"},       {"i": "{}"},       {"i": "{\"k\":1}"},         {"i": "{}"}        => NoOp, {"unrepaired": ["i.k"]};
+        {"i": {SECRET: "{}"}}, {"i": {SECRET: "{}"}}, {"i": "{\"k\":1}"}, {"i": "{}"}        => NoOp, {"unrepaired": ["i"]};
+        {"a": {SECRET: "{}"}}, {"a": {SECRET: "{}"}}, {"a": {SECRET: "{\"k\":1}"}}, {"a": {SECRET: "{}"}} => Update;
+
+        rules {"p": "iam-policy", "c": "ecs-containers"}
+        {"p": {"Statement": [{"Principal": {"Service": "s"}}]}}, {"p": {"Statement": [{"Principal": {"Service": "s"}}]}},
+        {"p": {"Statement": [{"Principal": {"Service": "s", "AWS": "*"}}]}},
+        {"p": {"Statement": [{"Principal": {"Service": "s"}}]}} => Update;
+        {"c": "[{\"name\":\"a\"}]"}, {"c": "[{\"name\":\"a\"}]"},
+        {"c": "[{\"name\":\"a\",\"cpu\":0,\"privileged\":true}]"}, {"c": "[{\"name\":\"a\",\"cpu\":0}]"} => Update;
+        {"c": "[{\"name\":\"a\"}]"}, {"c": "[{\"name\":\"a\"}]"},
+        {"c": "[{\"name\":\"a\",\"environment\":[{\"name\":\"X\"}]}]"}, {"c": "[{\"name\":\"a\",\"environment\":[]}]"} => Update;
+    }
+}
+
+#[test]
+fn no_other_key_that_only_the_live_object_has_is_drift() {
+    live_table! {
+        rules {"*": "json", "i": ["json", "immutable"], "s": ["json", "set"], "c": "ecs-containers"}
+        {"a": "{}"}, {"a": "{}"},        {"a": "{\"k\":1}"}                     => NoOp;
+        {"a": "{}"}, {"a": "{}"},        {"a": "{\"k\":1}"}, {}                 => NoOp;
+        {"a": "{}"}, {"a": "{}"},        {"a": "{\"v\":2}"}, {"a": "{\"v\":1}"} => NoOp, {"unrepaired": []};
+        {"a": {}},   {"a": {}},          {"a": {"k": 1}},    {"a": {}}          => NoOp;
+        {},          {},                 {"a": "{\"k\":1}"}, {"a": "{}"}        => NoOp;
+        {"i": "{}"}, {"i": "{\"k\":1}"}, {"i": "{\"k\":1}"}, {"i": "{}"}        => NoOp, {"unrepaired": []};
+        {"a": "{\"k\":1}"}, {"a": "{\"k\":1}"}, {"a": "{\"k\":1,\"v\":1}"}, {"a": "{\"v\":1}"} => NoOp;
+        {"a": {SECRET: "{}"}}, {"a": {SECRET: "{}"}}, {"a": {SECRET: "{\"v\":2}"}}, {"a": {SECRET: "{\"v\":1}"}} => NoOp;
+        {"s": [{"n": 1}, {"n": 2}]}, {"s": [{"n": 1}, {"n": 2}]},
+        {"s": "[{\"n\":2,\"id\":8},{\"n\":1}]"}, {"s": "[{\"n\":1},{\"n\":2,\"id\":8}]"} => NoOp;
+        {"c": "[{\"name\":\"a\"}]"}, {"c": "[{\"name\":\"a\"}]"},
+        {"c": "[{\"name\":\"a\",\"v\":1,\"cpu\":0}]"}, {"c": "[{\"name\":\"a\",\"v\":1}]"} => NoOp;
+
+        rules {"a": ["json", "allow-extra"], "b": ["json", "ignore-keys(\"x-*\")"], "c": ["json", "ignore-remote"], "d": "json", "d.k": "computed"}
+        {"a": "{}"}, {"a": "{}"}, {"a": "{\"k\":1}"},   {"a": "{}"} => NoOp;
+        {"b": "{}"}, {"b": "{}"}, {"b": "{\"x-k\":1}"}, {"b": "{}"} => NoOp;
+        {"b": "{}"}, {"b": "{}"}, {"b": "{\"k\":1}"},   {"b": "{}"} => Update;
+        {"c": "{}"}, {"c": "{}"}, {"c": "{\"k\":1}"},   {"c": "{}"} => NoOp;
+        {"d": "{}"}, {"d": "{}"}, {"d": "{\"k\":1}"},   {"d": "{}"} => NoOp;
+    }
+}
+
+#[test]
+fn optional_watches_a_map_or_an_omitted_list() {
+    live_table! {
+        rules {"tags.*": "optional", "roles": ["empty-is-missing", "optional"]}
+        {"tags": {}},  {"tags": {}},  {"tags": {"k": 1}} => Update;
+        {},            {},            {"roles": [1]}     => Update;
+        {},            {},            {"roles": []}      => NoOp;
+        {"roles": []}, {"roles": []}, {}                 => NoOp;
+    }
+}
+
+#[test]
 fn a_decrease_replaces_only_below_both_the_last_input_and_the_live_value() {
     live_table! {
         rules {"n": "increase-only"}

@@ -64,7 +64,7 @@ fn read_pair(builder: &mut PlanBuilder, pair: Cursor) {
         return;
     }
 
-    let sides = sides_of(builder, pair);
+    let sides = sides_of(builder, &address, action, pair);
     drop_absent_paths(builder, &address, pair, &sides, &mut replace_paths);
 
     // Look for unknown values only with `dependsOn`: they serve only to trace a change to a dependency.
@@ -167,7 +167,7 @@ fn may_have_path(mut value: Cursor, steps: &[Step]) -> bool {
     true
 }
 
-fn sides_of(builder: &mut PlanBuilder, pair: Cursor) -> SideSpans {
+fn sides_of(builder: &mut PlanBuilder, address: &str, action: Option<Action>, pair: Cursor) -> SideSpans {
     let old_is = pair.get("oldIs").map_or("\"inputs\"", Cursor::json);
     if !["\"inputs\"", "\"state\""].contains(&old_is) {
         let message = "`oldIs` must be \"inputs\" or \"state\"; assuming \"inputs\"";
@@ -180,28 +180,35 @@ fn sides_of(builder: &mut PlanBuilder, pair: Cursor) -> SideSpans {
         return sides;
     }
 
-    if let Some((field, problem)) = response_problem(pair, sides.is_state) {
-        builder.report(Code::PlanEntry, format!("`{field}` {problem}"), pair.span_of(field));
+    if let Some((field, problem)) = response_problem(pair, action, sides.is_state) {
+        builder.report(Code::PlanEntry, format!("`{field}` of `{address}` {problem}"), pair.span_of(field));
         return sides;
     }
     let [live, live_after_apply] =
         RESPONSES.map(|name| pair.get(name).filter(|response| response.is_map()).map(Cursor::span));
-    SideSpans { live, live_after_apply, ..sides }
+    SideSpans { live, live_after_apply: live.and(live_after_apply), ..sides }
 }
 
 /// Finds a response for which `diff` would throw. A Boolean is a field of the tool's own.
-fn response_problem(pair: Cursor, is_state: bool) -> Option<(&'static str, &'static str)> {
+fn response_problem(
+    pair: Cursor,
+    action: Option<Action>,
+    is_state: bool,
+) -> Option<(&'static str, &'static str)> {
     let [live, after_apply] = RESPONSES;
-    let is_object = |name| pair.get(name).is_some_and(Cursor::is_map);
-    let is_flag =
-        pair.get(live).is_some_and(|value| matches!(value.kind(), NodeKind::True | NodeKind::False));
+    if !pair.get(live).is_some_and(Cursor::is_map) {
+        let is_flag =
+            pair.get(live).is_some_and(|value| matches!(value.kind(), NodeKind::True | NodeKind::False));
+        let is_recreated = action == Some(Action::Create) && pair.get(live).is_none();
+        let is_invalid = pair.has(live) && !is_flag && !is_recreated;
+        return is_invalid
+            .then_some((live, "must be an object; if the resource is gone, set `action` to `create`"));
+    }
 
-    if pair.has(live) && !is_object(live) && !is_flag {
-        Some((live, "must be an object; if the resource is gone, omit `old`"))
-    } else if is_object(live) && is_state {
+    if is_state {
         Some((live, "requires the last inputs as `old`; omit `oldIs`"))
-    } else if pair.get(after_apply).is_some() && !RESPONSES.into_iter().all(is_object) {
-        Some((after_apply, "must be an object, and requires `live`"))
+    } else if pair.get(after_apply).is_some_and(|response| !response.is_map()) {
+        Some((after_apply, "must be an object"))
     } else {
         None
     }
