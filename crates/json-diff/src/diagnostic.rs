@@ -181,6 +181,10 @@ codes! {
     RuleUnused "rule-unused" Note;
     /// An unused rule that forces replacement nearly matches a changed key, or does not fit a changed value.
     RuleMisspelled "rule-misspelled" Warning;
+    /// An added `write-only` input would force replacement, unless the resource has it already.
+    WriteOnlyAdded "write-only-added" Warning;
+    /// A `mutable` rule does not name a changed path that provider facts mark as forcing replacement.
+    MutableOverridden "mutable-overridden" Note;
     /// An object lacks the key that its `ref` rule reads.
     RefKeyMissing "ref-key-missing" Warning;
     /// A class instance may hide state behind `toJSON` or a getter. Or a value that JSON lacks was skipped,
@@ -250,6 +254,8 @@ codes! {
     StackExports "stack-exports" Error;
     /// Two plans where a single resource is expected.
     TwoPlans "two-plans" Error;
+    /// Something else where two whole files of Kubernetes manifests are expected.
+    NotManifests "not-manifests" Error;
     /// A state, template or manifest list that is compared as if it were one resource.
     ManyResources "many-resources" Warning;
     /// An unrecognized plan format.

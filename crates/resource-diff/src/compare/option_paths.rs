@@ -8,7 +8,7 @@ use json_diff::path::{Path, Step};
 use json_diff::path_set::PatternSet;
 
 /// Paths and settings that the caller gives beside the rules.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct OptionPaths {
     /// The `ignoreChanges` paths.
     pub ignore_changes: PatternSet,

@@ -1,8 +1,11 @@
-//! Compares one value again for display, under the same rules. The results decide no verdict.
+//! Compares values again for display or for a diagnostic, under the same rules. The results decide no verdict.
 
 use super::differences::Differences;
+use super::old_role::OldRole;
+use super::option_paths::OptionPaths;
 use json_diff::diff::{
-    DiffSite, DocumentPair, NodePair, PairId, PairedElement, PathId, PathPart, find_below,
+    DiffSite, DocumentPair, DocumentPairs, ListMode, NodePair, PairId, PairedElement, PathId, PathPart, find,
+    find_below,
 };
 use json_diff::json::Document;
 use json_diff::kinds::{ChangeKind, Embedded};
@@ -80,6 +83,16 @@ impl Differences {
         let found = find_below(documents, pair.dialect, &mut inner.paths, PathId::ROOT, old, root);
         inner.resolve_new_paths();
         (inner, found.sites)
+    }
+
+    /// Compares the inputs with another role for the old one. The sites are not yet classified.
+    pub(crate) fn with_old_role(&self, old_role: OldRole) -> (Differences, Vec<DiffSite>) {
+        let DocumentPair { old, new, dialect, .. } = self.pairs.pair(PairId::MAIN);
+        let (found, paths) = find(self.pairs.documents(PairId::MAIN), *dialect, ListMode::Positions);
+        let pairs = DocumentPairs::new(Rc::clone(old), Rc::clone(new), *dialect);
+
+        let options = OptionPaths { old_role, ..OptionPaths::clone(&self.option_paths) };
+        (Differences::new(pairs, paths, Rc::clone(self.rules()), Rc::new(options)), found.sites)
     }
 
     /// Compares the documents that a site's values hold.

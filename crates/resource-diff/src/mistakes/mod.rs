@@ -13,6 +13,7 @@ mod repair;
 mod scalar_keywords;
 mod spelling_index;
 mod usage;
+mod write_only;
 
 pub(crate) use forcing_paths::forcing_paths;
 pub(crate) use orders::ambiguous_order;
@@ -21,6 +22,7 @@ pub(crate) use repair::{Repair, repaired};
 pub(crate) use spelling_index::SpellingIndex;
 pub use usage::RuleUsage;
 pub(crate) use usage::unused_rules;
+pub(crate) use write_only::find_added_write_only;
 
 use crate::decide::{DecidedSites, SiteDecision};
 use crate::rules::Rule;
@@ -40,6 +42,7 @@ pub fn rule_mistakes(
     let mut problems = missed_costs(sites, SiteDecision::has_effect, &index, suspects, may_match_elsewhere);
     problems.extend(references::missing_reference_keys(&sites.differences));
     problems.extend(ambiguous_order(sites));
+    problems.extend(write_only::added_write_only(sites));
     problems
 }
 

@@ -7,8 +7,10 @@ use super::rule_set::EntryRules;
 use crate::compare::OldRole;
 use crate::decide::{DecidedSites, SiteContext, SiteDecision};
 use crate::kinds::{Action, OldIs};
-use crate::mistakes::{ambiguous_order, forcing_paths, missed_costs, missing_reference_key, unused_rules};
-use crate::rules::{ResolvedRules, Scope, Term, Word};
+use crate::mistakes::{
+    ambiguous_order, find_added_write_only, forcing_paths, missed_costs, missing_reference_key, unused_rules,
+};
+use crate::rules::{ResolvedRules, Scope, Term};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::diff::{PairId, Side};
 use json_diff::kinds::ChangeKind;
@@ -48,23 +50,10 @@ fn decide_as(sites: &DecidedSites, role: OldRole) -> DecidedSites {
 
 /// Refuses an update that would be a replacement if the old inputs were known to be complete.
 fn check_write_only(sites: &DecidedSites) -> Result<(), DiffError> {
-    let may_add_write_only = |context: &SiteContext| {
-        let (rules, state) = (context.differences.rules(), context.differences.rule_state(context.site.path));
-        context.differences.may_have_been_set(context.site)
-            || (rules.patterns().lead_inside(state.level())
-                && rules.have_below(state.level(), |word| word == Word::Scope(Scope::WriteOnly)))
-    };
-    if sites.differences.old_role() != OldRole::Inputs
-        || !sites.contexts(SiteDecision::has_effect).any(|(_, context)| may_add_write_only(&context))
-    {
-        return Ok(());
-    }
-
-    let complete = decide_as(sites, OldRole::CompleteInputs);
-    let Some((_, context)) = complete.contexts(SiteDecision::forces_replace).next() else { return Ok(()) };
     let reason = "adds a `write-only` value that would force replacement, but the resource may have it already; if \
                   old is a state, pass oldIs: \"state\", and otherwise pass `live` or remove `write-only`";
-    Err(error_at(&context, "write-only-added", reason))
+    find_added_write_only(sites, |context| error_at(context, Code::WriteOnlyAdded.as_str(), reason))
+        .map_or(Ok(()), Err)
 }
 
 /// Refuses a replacement that is right for an edit but wrong for drift, if it could be either.
