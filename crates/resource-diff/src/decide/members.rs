@@ -21,7 +21,7 @@ use crate::compare::{
 use crate::engine_keys::is_record;
 use crate::kinds::Action;
 use crate::normalize::{self, NormalValue};
-use crate::rules::{Cost, EqualityWord, ResolvedRules, RuleState, Rules, Term, has_equality};
+use crate::rules::{Cost, EqualityWord, MutableReach, ResolvedRules, RuleState, Rules, Term, has_equality};
 use json_diff::diff::{DiffSite, Side};
 use json_diff::json::{Document, Member, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Dialect};
@@ -63,9 +63,18 @@ impl MemberCosts<'_> {
         let has_opaque = kind == ChangeKind::Update
             && sides.clone().any(|(document, node)| pulumi_value::has_opaque(document, node));
 
+        // If the user calls an added or removed block itself mutable, that outranks the fallbacks for its members.
+        let state = differences.rule_state(site.path);
+        let is_waived = |member: &ResolvedRules| {
+            let path = || differences.paths.path(&differences.pairs, site.path);
+            kind != ChangeKind::Update
+                && member.has_fallback_cost()
+                && state.resolved.mutable_reach(&path()) == Some(MutableReach::Named)
+        };
+        let is_counted = &|member: &ResolvedRules| is_counted(member) && !is_waived(member);
+
         let (rules, role) = (differences.rules(), differences.old_role().for_members());
         let costs = MemberCosts { rules, is_counted, kind, has_opaque, dialect: pair.dialect, role };
-        let state = differences.rule_state(site.path);
         sides.fold(ChangeEffect::NONE, |effect, (document, node)| {
             effect.and(costs.inside(document, node, state))
         })

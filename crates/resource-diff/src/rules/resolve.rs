@@ -51,6 +51,15 @@ pub struct ResolvedRules {
     pub equality: Option<Rc<Rule>>,
 }
 
+/// How a user's `mutable` rule reaches a path.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum MutableReach {
+    /// It spells out the last key of the path.
+    Named,
+    /// It matches that key with a wildcard, or names only an ancestor.
+    Broad,
+}
+
 impl ResolvedRules {
     /// The cost of a real difference.
     pub fn cost(&self) -> Cost {
@@ -61,6 +70,23 @@ impl ResolvedRules {
     pub(crate) fn inherits_cost(&self, parent: &ResolvedRules) -> bool {
         let Some((_, rule)) = &self.cost else { return true };
         parent.cost.as_ref().is_some_and(|(_, above)| Rc::ptr_eq(rule, above))
+    }
+
+    /// Whether a fallback rule sets the cost.
+    pub fn has_fallback_cost(&self) -> bool {
+        self.cost.as_ref().is_some_and(|(_, rule)| rule.source.is_some())
+    }
+
+    /// How the user's rule that allows an update reaches `path`, at which these rules apply.
+    pub(crate) fn mutable_reach(&self, Path(path): &Path) -> Option<MutableReach> {
+        let (cost, rule) = self.cost.as_ref()?;
+        if *cost >= Cost::LOWEST_FORCING || rule.source.is_some() {
+            return None;
+        }
+
+        let last_key = path.iter().rposition(|step| matches!(step, Step::Key(_)));
+        let is_named = last_key.is_some_and(|index| rule.pattern.0.get(index) == Some(&path[index]));
+        Some(if is_named { MutableReach::Named } else { MutableReach::Broad })
     }
 
     fn is_nothing(&self) -> bool {
@@ -259,18 +285,25 @@ impl Rules {
         self
     }
 
-    /// Appends fallback rules. They rank below these rules even if their patterns are longer.
+    /// Appends fallback rules. They rank below these rules even if their patterns are longer, except that one
+    /// which forces replacement yields only to a `mutable` that names its path.
     #[must_use]
     pub fn with_fallbacks(&self, fallbacks: &[Rc<Rule>]) -> Rules {
+        let outranking = self.outranking_broad_mutable(fallbacks);
+
         let mut rules = self.clone();
         for fallback in fallbacks {
             let existing = self.at(&fallback.pattern).resolved;
+            // Inside such a path, also keep the fallbacks that exempt a member from its cost.
+            let keeps_cost = outranking.iter().any(|path| fallback.pattern.0.starts_with(&path.0))
+                && existing.mutable_reach(&fallback.pattern) == Some(MutableReach::Broad);
             // If an existing rule lets a change replace the resource, drop the fallback's type conversions.
             // Such a rule describes a provider that compares the value as written, so `"1"` differs from `1`.
             let is_strict = existing.cost() > Cost::ChangesId;
             let rule = fallback.keeping(&|term| {
                 let is_too_lenient = is_strict && term.converts_type();
-                !existing.overrides(term.word) && !is_too_lenient
+                let is_kept_cost = keeps_cost && term.word.cost().is_some();
+                is_kept_cost || (!existing.overrides(term.word) && !is_too_lenient)
             });
 
             if !rule.words.is_empty() {
@@ -278,6 +311,13 @@ impl Rules {
             }
         }
         rules
+    }
+
+    /// The patterns of the fallbacks that force replacement where only a broad `mutable` applies.
+    fn outranking_broad_mutable<'f>(&self, fallbacks: &'f [Rc<Rule>]) -> Vec<&'f Path> {
+        let can_force = |rule: &&Rc<Rule>| rule.words.iter().any(|term| term.word.can_replace());
+        let is_broad = |path: &&Path| self.at(path).resolved.mutable_reach(path) == Some(MutableReach::Broad);
+        fallbacks.iter().filter(can_force).map(|rule| &rule.pattern).filter(is_broad).collect()
     }
 
     /// Whether both are free of errors and alike in every respect, including the positions of their rules.
