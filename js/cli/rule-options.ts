@@ -29,7 +29,7 @@ async function loadFacts(): Promise<ProviderFacts> {
   return { schemas, tables: tablesIn(readFileSync(file, "utf8")) };
 }
 
-/** A gate may pass on these facts, so conditionally create-only properties count as create-only. */
+/** Conditionally create-only properties count as create-only, so that a gate can always decide. */
 function awsOptions(rules: CombinedRules["text"], type = ""): PlanOptions {
   const [, createOnly, conditional] =
     schemas

@@ -13,6 +13,7 @@
 //! package's types.
 
 mod comparison;
+mod pair_impact;
 mod plan_fields;
 mod query;
 mod read;

@@ -6,7 +6,7 @@ use crate::model::Plan;
 use crate::pair::{ComparedPair, ExtraInputs, reported_verdict, with_objects};
 use crate::plan::{CacheBudget, PlanSet, ReviewedPlan, summary};
 use crate::providers::facts::with_inferred_types;
-use crate::providers::kubernetes::helm;
+use crate::providers::kubernetes::{helm, is_manifest, pair_streams};
 use crate::read::dispatch::{self, ReadOptions};
 use crate::read::excerpt::{self, ExcerptPair};
 use crate::read::objects::{StreamPart, stream_objects};
@@ -18,6 +18,7 @@ use crate::secrets::{ReportSecrets, SecretTexts};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Document, Limits, LineIndex, ParseFailure, Source};
 use json_diff::pulumi_value;
+use resource_diff::syntax::cursor::Cursor;
 use std::rc::Rc;
 
 fn read_options(options: &Options) -> ReadOptions<'_> {
@@ -127,6 +128,32 @@ impl Comparison {
                 Comparison::of_pair(documents, extra, options)
             }
             Err(failures) => Comparison::refused_pair(*failures, extra),
+        }
+    }
+
+    /// Like [`Comparison::of_pasted`], but refuses everything except two whole files of Kubernetes manifests.
+    pub fn of_manifests(texts: [Vec<u8>; 2], extra: ExtraInputs, options: Options) -> Comparison {
+        let limits = limits(options.limits);
+        let identical = json::are_same(&texts[0], &texts[1]);
+
+        let pair = match read_both(texts, [false; 2], limits) {
+            [Ok(old), Ok(new)] => excerpt::read_pasted([Ok(old), Ok(new)], limits),
+            [old, new] => Err(Box::new([old.err(), new.err()])),
+        };
+        let pair = match pair {
+            Ok(pair) => pair,
+            Err(failures) => return Comparison::refused_pair(*failures, extra),
+        };
+        if let Some((problem, input)) = not_manifests(&pair) {
+            return Comparison::refused_with(
+                diagnostics::diagnostics(vec![problem], input, &Source::default()),
+                None,
+            );
+        }
+
+        match whole_documents(pair.documents, identical, [false; 2], limits) {
+            Ok(documents) => Comparison::of_pair(with_stream_objects(documents, limits), extra, options),
+            Err(problem) => Comparison::refused_for(problem),
         }
     }
 
@@ -370,6 +397,20 @@ pub fn is_diff(text: Vec<u8>) -> bool {
 /// Detects the input format.
 pub fn detect(text: Vec<u8>) -> DetectedFormat {
     dispatch::detect(text)
+}
+
+/// Rejects an excerpt, and two documents without a manifest.
+fn not_manifests(
+    ExcerptPair { documents: [old, new], excerpt, .. }: &ExcerptPair,
+) -> Option<(Problem, Input)> {
+    let problem = |message: &str| Problem::new(Code::NotManifests, message, None);
+    if let Some((input, _)) = excerpt.notes.first() {
+        return Some((problem("expected a whole file of manifests, but found an excerpt"), *input));
+    }
+
+    let has_manifest = pair_streams([old, new]).is_some()
+        || [old, new].into_iter().any(|side| is_manifest(Cursor::root(side)));
+    (!has_manifest).then(|| (problem("neither file has a Kubernetes manifest"), Input::Old))
 }
 
 /// Rejects two documents that each hold many resources.

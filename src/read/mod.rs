@@ -33,5 +33,6 @@ pub use tools::cloudformation::values::context::TemplateContext;
 pub use tools::common::builder::DEFAULT_STACK;
 pub use tools::common::edit::edited;
 pub use tools::common::literal::is_redacted;
+pub use tools::custom::profile::PROFILE as ENTRY_PROFILE;
 pub use tools::pulumi::replace_paths::{SchemaProperty, SchemaType, replace_on_changes};
 pub use tools::terraform::hcl;

@@ -148,7 +148,7 @@ words! { (test)
         AssumedApplied = "assumed-applied",
         /// The key identifies a Kubernetes object, so applying New creates a second one.
         OtherObject = "other-object",
-        /// The deleted object may store data, which the detail describes. The path is empty.
+        /// The deleted object may store data, or an update deletes some, which the detail describes. The path is empty.
         StoredData = "stored-data",
         /// Helm does not delete this object, because of its annotations. The path is empty.
         HelmKeeps = "helm-keeps",

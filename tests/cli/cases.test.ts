@@ -35,10 +35,16 @@ const withoutBundle = (html: string) =>
     .replace(/(?<=<script type="module">).*?(?=<\/script>)/s, "…")
     .replace(/(?<=script-src 'sha256-)[^']+/, "…");
 
+/** An allow entry names its stack from the repository's root. A copy of the sources has no such root. */
+const withoutCasePath = (text: string) =>
+  text
+    .replace(/"stack": "tests\/cli\/cases\/[\w-]+\/[\w-]+", /g, "")
+    .replace(/tests\/cli\/cases\/[\w-]+\/[\w-]+\//g, "");
+
 function transcript(args: string[], { status, stdout, stderr }: CliResult): string {
   const output = args.includes("--html") ? withoutBundle(stdout) : stdout;
   const errors = stderr && `[standard error]\n${stderr}`;
-  return `$ whyreplace ${args.join(" ")}\n${output}${errors}[exit code ${status}]\n`;
+  return `$ whyreplace ${args.join(" ")}\n${withoutCasePath(output + errors)}[exit code ${status}]\n`;
 }
 
 test("forbidden text is found across a wrapped line, but not across two statements", () => {

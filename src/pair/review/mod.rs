@@ -1,8 +1,10 @@
 //! Evaluates a pair of documents with its rules and optional inputs.
 
+mod attributes;
 mod coverage;
 mod excerpt;
 mod object_rules;
+mod overridden_rules;
 mod secrets;
 mod tool_equalities;
 mod top_level_keys;
@@ -16,7 +18,7 @@ pub use top_level_keys::PairKeys;
 use crate::providers::facts::{
     AppliedFacts, UnsettledKeys, combined_rules, stated_type, with_fitting_secrets,
 };
-use crate::providers::kubernetes::ignore_server_fields;
+use crate::providers::kubernetes::{ignore_server_fields, pair_streams};
 use crate::read::align::AlignedPair;
 use crate::read::dispatch::many_resources_warning;
 use crate::read::excerpt::{Excerpt, KubernetesName};
@@ -39,6 +41,7 @@ use json_diff::path::Path;
 use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value;
 use object_rules::{is_used_in_stream, with_object_rules, with_stream_secrets};
+use overridden_rules::overridden_notes;
 use resource_diff::mistakes::{RuleUsage, rule_mistakes};
 use resource_diff::rules::{Cost, Rule, Rules, Scope, Term, Word};
 use secrets::{
@@ -334,7 +337,10 @@ impl ReviewedPair {
             is_moved_copy || self.inputs.stream == Some(StreamPart::Object)
         };
         let mut usage = self.rule_usage();
-        let mistakes = rule_mistakes(&decision.sites, &usage.unused, &may_match_elsewhere);
+        let mut mistakes = rule_mistakes(&decision.sites, &usage.unused, &may_match_elsewhere);
+        if self.facts.is_some() {
+            mistakes.extend(overridden_notes(&decision.sites));
+        }
         usage.unused.retain(|rule| !may_match_elsewhere(rule));
         let rules = decision.sites.differences.rules();
         let unused = unused_notes(&usage.unused, rules, [&documents.old, &documents.new]);
@@ -501,6 +507,9 @@ fn first_document_warning(documents: &Documents) -> Option<Diagnostic> {
             if is_object { literal_mask_warning(document) } else { many_resources_warning(document) }?;
         if let Some(StreamPart::Unpaired(obstacle)) = documents.stream {
             warning = warning.with_note(obstacle.note());
+        } else if documents.excerpt.is_none() && pair_streams([&documents.old, &documents.new]).is_some() {
+            warning =
+                warning.with_note("compareManifests() compares two files of manifests object by object.");
         }
         diagnostics(vec![warning], input, document.source()).pop()
     })
@@ -541,6 +550,10 @@ fn rules_of_facts(
     let mut of_facts = applied.apply(documents, rules);
     if let Some(inference) = inference {
         inference.unsettled.withdraw_from(&mut of_facts, &applied.facts);
+        // The resource may be the user's own, so even a broad `mutable` outranks an inferred type.
+        for rule in of_facts.iter_mut().filter(|rule| rules.at(&rule.pattern).resolved.cost.is_some()) {
+            *rule = rule.keeping(&|term| term.word.cost().is_none());
+        }
     }
     match scope {
         FactScope::All => {}

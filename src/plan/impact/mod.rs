@@ -6,6 +6,7 @@ mod attributes;
 mod caveat;
 mod ddl;
 mod deletion;
+mod documents;
 mod expiry;
 mod fate;
 mod instance_disks;
@@ -13,6 +14,7 @@ mod lifecycle_policy;
 mod log_retention;
 mod migration;
 mod object_expiry;
+mod scale_down;
 mod stated_type;
 mod update;
 mod uploads;
@@ -27,9 +29,11 @@ use crate::schema::{
 };
 use attributes::{ResourceSettings, Setting};
 use deletion::{deletion_stake, indirect_stake};
+pub use documents::{assess_documents_destruction, assess_documents_update};
 use fate::old_object_fate;
 use json_diff::kinds::ChangeKind;
 pub use migration::migration_steps;
+use scale_down::{is_stateful_set, scale_down_stake};
 use stated_type::stated_type;
 use std::cell::LazyCell;
 use std::cmp::Reverse;
@@ -241,6 +245,11 @@ impl<'a> TypedChange<'a> {
             let stake = update_stake(category, update, &settings);
             stakes.extend(stake.map(|stake| (evidence_for(update, &settings), stake)));
         }
+        if is_stateful_set(self.resource_type) {
+            let stake = scale_down_stake(self.resource_type, &settings);
+            stakes.extend(stake.map(|stake| (UpdateEvidence::Values, stake)));
+        }
+
         let rank = |(evidence, stake): &(UpdateEvidence, Stake)| {
             (*evidence != UpdateEvidence::None, stake.holds_data, *evidence)
         };

@@ -22,6 +22,8 @@ pub struct AppliedFacts {
     /// The paths at which the documents have the resource's attributes.
     roots: Vec<Path>,
     conditions: Vec<EvaluatedCondition>,
+    /// Whether the documents are manifests of a custom resource.
+    is_custom_resource: bool,
     /// Whether many of Old's keys are not attributes of the type, as in the output of a describe command.
     pub is_old_foreign: bool,
     /// The top-level keys that one document lacks, but may have under another name or in another shape.
@@ -45,6 +47,8 @@ impl AppliedFacts {
                 facts,
                 roots: roots.to_vec(),
                 conditions: Vec::new(),
+                is_custom_resource: stated
+                    .is_some_and(|stated| stated.is_manifest && kubernetes::is_custom_type(&stated.name)),
                 is_old_foreign: false,
                 unmatched: BTreeSet::new(),
                 omitted_from_sets: Vec::new(),
@@ -113,7 +117,9 @@ impl AppliedFacts {
             self.omitted_from_sets.extend(schema.omitted_from_sets);
             let new = values_at(&documents[1..2], root);
             for prior in [documents.first(), documents.get(2)].into_iter().flatten() {
-                self.conditions.extend(evaluate(&self.facts, root, &values_at(&[prior], root), &new));
+                let old = values_at(&[prior], root);
+                self.conditions.extend(evaluate(&self.facts, root, &old, &new));
+                self.conditions.extend(kubernetes::object_condition(&self.facts, &old, &new));
             }
         }
 
@@ -179,7 +185,9 @@ impl AppliedFacts {
             // exception is `Condition`, the only such attribute that can delete the resource.
             return self.facts.is_partial && path.first_name() != "Condition";
         };
-        self.facts.has_attribute(&path.first_name())
+        // The API server updates the `spec` of a custom resource, unless its definition or a webhook objects.
+        let name = path.first_name();
+        self.facts.has_attribute(&name) || (self.is_custom_resource && name == "spec")
     }
 
     /// Whether the tool removes an omitted value whoever has set it, unless a rule of the facts keeps it.

@@ -144,12 +144,13 @@ test.each([
   });
 });
 
-test("provider facts fail two documents, but only rules pass them", () => {
+test("the facts of a stated type decide a gate on two documents", () => {
   const type = "aws_db_instance";
   const result = (now: object, options: object) =>
     gate(compare({ db_name: "a", port: "5432" }, now, { type, facts, ...options }), DESTROY).result;
   expect(result({ db_name: "b", port: "5432" }, {})).toBe("failed");
-  expect(result({ db_name: "a", port: 5432 }, {})).toBe("undecided");
+  expect(result({ db_name: "a", port: 5432 }, {})).toBe("passed");
+  expect(result({ db_name: "a", port: 5432 }, { facts: undefined })).toBe("undecided");
   expect(result({ db_name: "a", port: 5432 }, { rules: { [type]: { db_name: "immutable" } } })).toBe(
     "passed",
   );

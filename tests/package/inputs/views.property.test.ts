@@ -11,10 +11,10 @@ import {
   toText,
   toTypeScript,
 } from "whyreplace";
-import { CONDITIONS } from "#package/gate/conditions.js";
+import { CONDITIONS, isAboutData } from "#package/gate/conditions.js";
 import { isStream } from "#package/model/line-diff.js";
 import { WRITERS } from "../../support/line-diffs.js";
-import { streams } from "../../support/manifests.js";
+import { object, streams } from "../../support/manifests.js";
 import { scaled } from "../../support/sampling.js";
 import { copyOfUnchangedSecret, plainChange, severalObjects } from "../../support/views/changes.js";
 import {
@@ -62,8 +62,12 @@ const VIEWS: Record<string, View> = {
   "kubectl diff of several objects": lineDiffView(asDiff(kubectl, severalObjects)),
   "helm diff of several objects": lineDiffView(asDiff(helm, severalObjects)),
   "git diff of several files": lineDiffView(asDiff(git, severalObjects)),
-  "a stream of manifests": { seeds: 70, present: asStream(severalObjects) },
-  "a stream with an unchanged Secret": { seeds: 14, present: asStream(copyOfUnchangedSecret) },
+  "a stream of manifests": { seeds: 70, present: asStream(severalObjects), addsTypes: true },
+  "a stream with an unchanged Secret": {
+    seeds: 14,
+    present: asStream(copyOfUnchangedSecret),
+    addsTypes: true,
+  },
   "signs without a header": lineDiffView(asDiff(signsOnly)),
   "a diff with a plan in its context": { seeds: 14, present: withPlanInHunk },
   "an Ansible result": { seeds: 35, present: asAnsibleResult },
@@ -123,7 +127,8 @@ test.each(Object.entries(VIEWS))("%s passes no gate, prints no secret and drops 
     const presented = row.present(seed);
     const { whole, view, text, values } = presented;
     expect(whole.format, text).not.toBe("refused");
-    expect(passedGates(whole), text).toEqual(expect.arrayContaining(passedGates(view)));
+    const passed = passedGates(view).filter((each) => !(row.addsTypes && isAboutData(each)));
+    expect(passedGates(whole), text).toEqual(expect.arrayContaining(passed));
 
     const hidden = hiddenCanaries(presented);
     const printed = hidden.length > 0 ? allOutputs(view) : "";
@@ -143,6 +148,8 @@ test.each(Object.entries(VIEWS))("%s passes no gate, prints no secret and drops 
   expect(limited, "the limits leave cases to check").toBeLessThan(seeds * 0.7);
 });
 
+const NEIGHBOR = object("ServiceAccount neighbor");
+
 test("a stream passes no gate that one of its objects does not pass alone", () => {
   const passed = new Set<GateCondition>();
 
@@ -152,14 +159,15 @@ test("a stream passes no gate that one of its objects does not pass alone", () =
     const side = (index: 0 | 1) => objects.map((sides) => sides[index]);
     const gates = passedGates(streams(side(0), side(1).reverse(), options));
 
-    for (const [old, now] of objects.filter((sides) => sides.some(Boolean)))
-      expect(passedGates(streams(old, now, options)), JSON.stringify([old, now])).toEqual(
-        expect.arrayContaining(gates),
-      );
+    for (const [old, now] of objects.filter((sides) => sides.some(Boolean))) {
+      // An empty New passes no gate, so a removed object needs a neighbor.
+      const alone = now ? streams(old, now, options) : streams([NEIGHBOR, old], [NEIGHBOR], options);
+      expect(passedGates(alone), JSON.stringify([old, now])).toEqual(expect.arrayContaining(gates));
+    }
     for (const each of gates) passed.add(each);
   }
 
-  expect([...passed].sort()).toEqual(["any", "delete", "destroy", "replace", "update"]);
+  expect([...passed].sort()).toEqual(Object.keys(CONDITIONS).sort());
 });
 
 test("a lone manifest passes no gate that its one-object stream stops", () => {
@@ -175,7 +183,7 @@ test("a lone manifest passes no gate that its one-object stream stops", () => {
     for (const each of gates) passed.add(each);
   }
 
-  expect([...passed].sort()).toEqual(["any", "delete", "destroy", "replace", "update"]);
+  expect([...passed].sort()).toEqual(Object.keys(CONDITIONS).sort());
 });
 
 test("the wrapped documents include aligned ones with a secret", () => {

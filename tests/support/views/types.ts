@@ -15,6 +15,8 @@ export interface Presented {
 }
 
 export interface View {
+  /** Whether it states types that the whole input lacks, so that it may pass a gate on data. */
+  addsTypes?: boolean;
   seeds: number;
   present(seed: number): Presented;
   /** The situations in which the view need not name every changed value. */

@@ -1,5 +1,6 @@
 //! Gives access to a resource's values without the cost of comparing them.
 
+use crate::model::PairAttributes;
 use crate::plan::trace::ReviewedPlan;
 use crate::plan::trace::id::ChangeId;
 use crate::resource::{Documents, secret_paths};
@@ -17,6 +18,14 @@ pub struct ResourceValues {
 }
 
 impl ResourceValues {
+    pub fn of_pair(PairAttributes { r#type, old, new, sensitive, .. }: &PairAttributes) -> ResourceValues {
+        ResourceValues {
+            documents: Documents::new(Rc::clone(old), Rc::clone(new)),
+            masking: Masking::new(&[], sensitive.iter().cloned().collect(), Rc::default(), r#type),
+            rules: Rc::default(),
+        }
+    }
+
     /// Whether the plan or a rule marks a value as sensitive.
     pub fn is_sensitive(&self, document: &Document, node: NodeId, path: &Path) -> bool {
         self.masking.is_marked(document, node, path) || self.rules.at(path).resolved.is_secret

@@ -17,6 +17,13 @@ pub fn built_in_kind(manifest: Cursor) -> Option<String> {
     manifest.text_of("kind")
 }
 
+/// Whether a type such as `kubernetes:apps/v1:Deployment` is in a group that the API server does not serve itself.
+pub fn is_custom_type(name: &str) -> bool {
+    let group = name.split([':', '/']).nth(1).unwrap_or_default();
+    group.contains('.')
+        && !KINDS["builtInGroups"].as_array().into_iter().flatten().any(|listed| *listed == group)
+}
+
 /// Whether the API server is known to ignore a manifest's namespace.
 pub fn is_cluster_scoped(manifest: Cursor) -> bool {
     let Some(kind) = built_in_kind(manifest) else { return false };

@@ -2,6 +2,7 @@
 //!
 //! They depend on the values, so each has a concrete path: a live `targetPort` is a default only if it equals the manifest's `port`.
 
+mod conditions;
 mod defaults;
 mod field;
 mod kinds;
@@ -10,13 +11,14 @@ mod merging;
 mod metadata;
 mod selector;
 
+use super::conditions::EvaluatedCondition;
 use super::stated_type::StatedType;
 use super::table::{Attribute, Trait, TypeFacts};
 pub use field::is_live_object;
 use field::{AddedValues, Field};
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
-pub use kinds::{built_in_kind, is_cluster_scoped, stored_data};
+pub use kinds::{built_in_kind, is_cluster_scoped, is_custom_type, stored_data};
 pub use live_values::LiveOrigin;
 use live_values::{KeyedList, LiveOnlyValues};
 pub use metadata::{added_namespace, is_autonamed, namespace_of};
@@ -107,6 +109,15 @@ pub fn object_facts(
         }
     }
     ObjectFacts { rules, origins: live_values.origins }
+}
+
+/// Evaluates the conditions of a manifest's kind that are not in the table.
+pub fn object_condition(facts: &TypeFacts, old: &[Cursor], new: &[Cursor]) -> Option<EvaluatedCondition> {
+    let (&[old], &[new]) = (old, new) else { return None };
+    if !facts.is_manifest || !old.is_map() || !new.is_map() {
+        return None;
+    }
+    conditions::object_condition(kind_of(facts), Field { live: Some(old), manifest: Some(new) })
 }
 
 /// Whether a rule needs the list to be compared by position. The answer about an open element does not.
@@ -209,7 +220,7 @@ impl ObjectRules {
         }
     }
 
-    /// Writes the rules for fields that can be set once.
+    /// Writes the rules for fields that can be set once, or can only grow.
     fn allocated(&mut self, kind: &str, object: Field) {
         let spec = object.key("spec");
         let address = spec.key("clusterIP");
@@ -226,6 +237,10 @@ impl ObjectRules {
             if kind == "PersistentVolumeClaim" && spec.key(name).is_live() && is_stated(name) {
                 self.add_at(&format!("spec.{name}"), &["immutable"]);
             }
+        }
+
+        if kind == "PersistentVolumeClaim" && conditions::can_only_grow(object) {
+            self.add_at(conditions::CLAIM_SIZE, &["quantity", "increase-only"]);
         }
 
         // `loadBalancerClass` may be set or cleared when the type changes, so it is immutable only while the

@@ -3,7 +3,7 @@
 pub mod formats;
 pub mod pairs;
 pub mod printed_diff;
-mod profile;
+pub mod profile;
 mod slips;
 mod stated;
 mod versions;

@@ -1,0 +1,91 @@
+//! Assesses two documents with the catalog of plans, so that a gate on data means the same for every input.
+
+use super::attributes::ResourceSettings;
+use super::deletion::{deletion_stake, gravest, indirect_stake};
+use super::scale_down::{SCALE_SETTINGS, is_stateful_set, scale_down_stake};
+use super::update::update_stake;
+use super::{Assessed, data_loss};
+use crate::model::{PairAttributes, ResourceChange, Section, ToolProfile, Truth};
+use crate::plan::trace::ResourceValues;
+use crate::providers::stateful::{ResourceType, is_same_name};
+use crate::schema::{DataLoss, Destruction, Ending, HoldsData, Impact, Stake};
+use json_diff::path::Path;
+
+/// The impact of an update, if it deletes data. `tool` must borrow the types of all others.
+pub fn assess_documents_update(tool: &'static ToolProfile, all: &[PairAttributes]) -> Option<Assessed> {
+    let stake = gravest(all.iter().filter_map(|attributes| lost_in_update(tool, attributes)))?;
+    Some((Impact { data_loss: data_loss(&stake), ..Impact::default() }, Some(stake)))
+}
+
+/// The impact of a replacement or deletion. No safeguard counts, because the warning on two documents reads none.
+/// The exception is a `StatefulSet` that `may_keep_claims`.
+pub fn assess_documents_destruction(
+    tool: &'static ToolProfile,
+    all: &[PairAttributes],
+    may_keep_claims: bool,
+) -> Assessed {
+    let stake =
+        gravest(all.iter().filter_map(|attributes| lost_in_destruction(tool, attributes, may_keep_claims)));
+    let unknown_type = all.first().is_none_or(|first| !ResourceType::get(tool, &first.r#type).is_known());
+
+    let data_loss = match &stake {
+        Some(stake) => data_loss(stake),
+        None if unknown_type => DataLoss::Possible,
+        None => DataLoss::No,
+    };
+    (Impact { destruction: Destruction::Now, data_loss, unknown_type }, stake)
+}
+
+fn lost_in_update(tool: &'static ToolProfile, attributes: &PairAttributes) -> Option<Stake> {
+    let resource_type = ResourceType::get(tool, &attributes.r#type);
+    let is_stateful_set = is_stateful_set(&resource_type);
+    if resource_type.updates.is_empty() && !is_stateful_set {
+        return None;
+    }
+
+    // New may omit a setting that the service keeps, so read only those that the comparison calls changed.
+    let is_changed =
+        |name: &str| attributes.changed.iter().any(|path| meets(path, resource_type.path_of(name)));
+    let change = change_of(tool, attributes);
+    let settings = ResourceSettings::new(&change, &resource_type, Some(ResourceValues::of_pair(attributes)));
+
+    if is_stateful_set && SCALE_SETTINGS.into_iter().any(is_changed) {
+        return scale_down_stake(&resource_type, &settings);
+    }
+    let updates = resource_type.updates.iter().filter(|(_, update)| is_changed(&update.property));
+    gravest(updates.filter_map(|(category, update)| update_stake(category, update, &settings)))
+}
+
+fn lost_in_destruction(
+    tool: &'static ToolProfile,
+    attributes: &PairAttributes,
+    may_keep_claims: bool,
+) -> Option<Stake> {
+    let resource_type = ResourceType::get(tool, &attributes.r#type);
+    let change = change_of(tool, attributes);
+    let settings = ResourceSettings::new(&change, &resource_type, Some(ResourceValues::of_pair(attributes)));
+
+    let own =
+        resource_type.category.filter(|category| category.holds_data != HoldsData::No).map(|category| {
+            // A setting can raise the stake, as a data disk does for a virtual machine.
+            let by_settings =
+                deletion_stake(&resource_type, category, &settings, |_| Truth::Maybe).holds_data;
+            let ending = if may_keep_claims && is_stateful_set(&resource_type) {
+                Ending::Copy
+            } else {
+                Ending::Deleted
+            };
+            resource_type
+                .word(Stake { holds_data: by_settings.max(category.holds_data), ..category.stake(ending) })
+        });
+    gravest(own.into_iter().chain(indirect_stake(&resource_type, &settings)))
+}
+
+fn change_of(tool: &'static ToolProfile, attributes: &PairAttributes) -> ResourceChange {
+    ResourceChange::new(tool, Section::Planned, String::new(), attributes.r#type.clone())
+}
+
+/// Whether a path leads to the setting at a dotted path, or into it.
+fn meets(path: &Path, dotted: &str) -> bool {
+    path.keys().zip(dotted.split('.')).all(|(key, name)| is_same_name(key, name))
+}

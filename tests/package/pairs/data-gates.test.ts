@@ -1,0 +1,246 @@
+// Gates on manifests and typed documents without rules. The verdicts on claims, definitions and scaling are those of
+// Kubernetes 1.34.
+
+import { describe, expect, test } from "vitest";
+import { type Comparison, compare, compareManifests, type GateCondition, gate, review } from "whyreplace";
+import { facts } from "whyreplace/provider-facts";
+import { crane, horn, object } from "../../support/manifests.js";
+import { terraformPlan } from "../../support/run-cli.js";
+
+const EXIT_CODES = { passed: 0, failed: 1, undecided: 2 };
+const GATES: GateCondition[] = ["destroy", "stateful", "data-loss"];
+
+/** The exit codes of `GATES`. */
+const codesOf = (report: Comparison) =>
+  GATES.map((each) => EXIT_CODES[gate(report, { failOn: [each] }).result]).join("");
+
+const account = object("ServiceAccount miller");
+const upgrade = (old: object[], now: object[]) =>
+  compareManifests([account, ...old], [account, ...now], { facts });
+
+const claim = (storage: string, status?: object) =>
+  object("PersistentVolumeClaim silo", { spec: { resources: { requests: { storage } } }, status });
+
+const statefulSet = (spec: object, policy?: object) =>
+  object("StatefulSet mill", {
+    apiVersion: "apps/v1",
+    spec: { serviceName: "mill", persistentVolumeClaimRetentionPolicy: policy, ...spec },
+  });
+
+const definition = (names: string[], stored: string, status?: object) =>
+  object("CustomResourceDefinition wheels.example.com", {
+    apiVersion: "apiextensions.k8s.io/v1",
+    spec: { versions: names.map((name) => ({ name, served: true, storage: name === stored })) },
+    status,
+  });
+
+const ofGroup = (title: string, group: string, fields: object) =>
+  object(title, { apiVersion: `${group}/v1`, ...fields });
+
+describe("a removed object", () => {
+  test.each<[string, object, string]>([
+    ["a ConfigMap", horn("a"), "100"],
+    ["a Deployment", crane("a"), "100"],
+    ["a claim", claim("1Gi"), "111"],
+    [
+      "a volume",
+      object("PersistentVolume silo", { spec: { persistentVolumeReclaimPolicy: "Retain" } }),
+      "111",
+    ],
+    ["a Namespace", object("Namespace yard"), "111"],
+    ["a definition", definition(["v1"], "v1"), "111"],
+    ["a custom resource", ofGroup("Wheel north", "example.com", {}), "111"],
+    ["a StatefulSet that keeps its claims", statefulSet({}), "110"],
+    ["a StatefulSet that deletes its claims", statefulSet({}, { whenDeleted: "Delete" }), "111"],
+  ])("%s", (_, removed, codes) => {
+    expect(codesOf(upgrade([removed], []))).toBe(codes);
+  });
+});
+
+describe("an edited manifest", () => {
+  const bound = { phase: "Bound", capacity: { storage: "50Gi" } };
+  const scaled = (spec: object) => statefulSet(spec, { whenScaled: "Delete" });
+  const both = ["v1alpha1", "v1"];
+
+  test.each<[string, object, object, string, string]>([
+    ["a ConfigMap", horn("a"), horn("b"), "likely-update", "000"],
+    ["a selector", crane("a"), crane("b"), "replace", "100"],
+
+    ["a claim that shrinks", claim("50Gi"), claim("20Gi"), "replace", "111"],
+    ["a claim that shrinks by its unit", claim("50Gi"), claim("50G"), "replace", "111"],
+    ["a claim that grows", claim("50Gi"), claim("1Ti"), "likely-update", "000"],
+    ["a claim in another unit", claim("50Gi"), claim("51200Mi"), "no-change", "000"],
+    ["a size that is no quantity", claim("50Gi"), claim("SIZE"), "update-or-replace", "222"],
+    ["a pending claim that grows", claim("50Gi", { phase: "Pending" }), claim("60Gi"), "replace", "111"],
+    ["a lowered expansion", claim("100Gi", bound), claim("80Gi"), "likely-update", "000"],
+    ["an expansion that is undone", claim("100Gi", bound), claim("50Gi"), "replace", "111"],
+
+    [
+      "a dropped storage version",
+      definition(["v1alpha1"], "v1alpha1"),
+      definition(["v1"], "v1"),
+      "replace",
+      "111",
+    ],
+    [
+      "a new storage version",
+      definition(["v1alpha1"], "v1alpha1"),
+      definition(both, "v1"),
+      "likely-update",
+      "000",
+    ],
+    [
+      "a dropped version that may be stored",
+      definition(both, "v1"),
+      definition(["v1"], "v1"),
+      "update-or-replace",
+      "222",
+    ],
+    [
+      "a dropped version that is stored",
+      definition(both, "v1", { storedVersions: both }),
+      definition(["v1"], "v1"),
+      "replace",
+      "111",
+    ],
+    [
+      "a dropped version that is not stored",
+      definition(both, "v1", { storedVersions: ["v1"] }),
+      definition(["v1"], "v1"),
+      "likely-update",
+      "000",
+    ],
+
+    [
+      "a scale-down that deletes claims",
+      scaled({ replicas: 3 }),
+      scaled({ replicas: 2 }),
+      "likely-update",
+      "011",
+    ],
+    ["a scale-down to the default", scaled({ replicas: 3 }), scaled({}), "likely-update", "011"],
+    ["a scale-down to zero", scaled({}), scaled({ replicas: 0 }), "likely-update", "011"],
+    [
+      "a scale-down with a new policy",
+      statefulSet({ replicas: 3 }),
+      scaled({ replicas: 2 }),
+      "likely-update",
+      "011",
+    ],
+    [
+      "a later first ordinal",
+      scaled({ replicas: 3 }),
+      scaled({ replicas: 3, ordinals: { start: 1 } }),
+      "likely-update",
+      "011",
+    ],
+    ["a scale-up", scaled({ replicas: 2 }), scaled({ replicas: 10 }), "likely-update", "000"],
+    [
+      "a scale-down that keeps claims",
+      statefulSet({ replicas: 3 }),
+      statefulSet({ replicas: 2 }),
+      "likely-update",
+      "000",
+    ],
+  ])("%s", (_, old, now, verdict, codes) => {
+    const report = compareManifests(old, now, { facts });
+
+    expect([report.conclusion.expected.verdict, codesOf(report)]).toEqual([verdict, codes]);
+  });
+
+  test.each([
+    ["Wheel north", "example.com", "likely-update"],
+    ["HTTPRoute north", "gateway.networking.k8s.io", "likely-update"],
+    ["CSIDriver north", "storage.k8s.io", "update-or-replace"],
+  ])("the spec of %s in %s", (title, group, verdict) => {
+    const [old, now] = [true, false].map((attachRequired) =>
+      ofGroup(title, group, { spec: { attachRequired } }),
+    );
+
+    expect(compare(old ?? null, now ?? null, { facts }).conclusion.expected.verdict).toBe(verdict);
+  });
+
+  test("a scale-down that deletes claims gets a warning, also in a plan", () => {
+    const [object] = upgrade([scaled({ replicas: 3 })], [scaled({ replicas: 2 })]).objects ?? [];
+    expect(object?.report.conclusion?.reasons.map(({ kind }) => kind)).toContain("stored-data");
+
+    const values = (replicas: string) => ({
+      spec: [{ replicas, persistent_volume_claim_retention_policy: [{ when_scaled: "Delete" }] }],
+    });
+    const change = { actions: ["update"], before: values("3"), after: values("2") };
+    const plan = review(terraformPlan({ "kubernetes_stateful_set_v1.mill": change }));
+    expect(plan.resources[0]?.impact.dataLoss).toBe("yes");
+  });
+});
+
+describe("two typed documents", () => {
+  const logs = (days: number) => ({ name: "audit", retention_in_days: days });
+  const wrapped = (days: number) => ({ Type: "AWS::Logs::LogGroup", Properties: { RetentionInDays: days } });
+  const inState = (days: number) => ({ type: "aws_cloudwatch_log_group", values: logs(days) });
+
+  test.each<[string, string | undefined, object, object, string]>([
+    ["a shorter retention", "aws_cloudwatch_log_group", logs(365), logs(7), "011"],
+    ["a longer retention", "aws_cloudwatch_log_group", logs(7), logs(365), "000"],
+    ["a shorter retention in a template", undefined, wrapped(365), wrapped(7), "011"],
+    ["a longer retention in a template", undefined, wrapped(7), wrapped(365), "000"],
+    ["a shorter retention in a state", undefined, inState(365), inState(7), "011"],
+    ["a replaced disk", "aws_ebs_volume", { availability_zone: "a" }, { availability_zone: "b" }, "111"],
+    ["a replaced subnet", "aws_subnet", { vpc_id: "a" }, { vpc_id: "b" }, "100"],
+    [
+      "a replaced database with a final snapshot",
+      "aws_db_instance",
+      { availability_zone: "a", skip_final_snapshot: false, final_snapshot_identifier: "last" },
+      { availability_zone: "b", skip_final_snapshot: false, final_snapshot_identifier: "last" },
+      "111",
+    ],
+    [
+      "an omitted setting that the service keeps",
+      "aws_db_instance",
+      { instance_class: "a", backup_retention_period: 7 },
+      { instance_class: "b" },
+      "000",
+    ],
+    ["an unlisted key of a disk", "aws_ebs_volume", { color: "a" }, { color: "b" }, "222"],
+    ["an unlisted key of a subnet", "aws_subnet", { color: "a" }, { color: "b" }, "200"],
+  ])("%s", (_, type, old, now, codes) => {
+    expect(codesOf(compare(old, now, { facts, type }))).toBe(codes);
+  });
+
+  test("drift that an update reverts can lose data too", () => {
+    const options = { facts, type: "aws_cloudwatch_log_group", remote: logs(365) };
+
+    expect(codesOf(compare(logs(7), logs(7), options))).toBe("011");
+  });
+});
+
+describe("compareManifests", () => {
+  const text = (...manifests: object[]) => manifests.map((each) => `---\n${JSON.stringify(each)}\n`).join("");
+
+  test("pairs the objects of two files, and compare points to it", () => {
+    const [old, now] = [text(horn("a"), crane("a")), text(crane("b"), horn("a"))];
+
+    const report = compareManifests(old, now, { facts });
+    expect(gate(report, { failOn: ["destroy"] }).resources.map(({ address }) => address)).toEqual([
+      "Deployment crane",
+    ]);
+    expect(compare(old, now).diagnostics.flatMap(({ notes }) => notes)).toContainEqual(
+      expect.stringContaining("compareManifests()"),
+    );
+  });
+
+  test.each([
+    ["an abbreviated file", "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: horn\n  ...\ndata: {}\n"],
+    ["members without braces", '"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "horn"}'],
+    ["an error message", "Error: release not found\n"],
+    ["an empty file", ""],
+  ])("refuses %s", (_, input) => {
+    const report = compareManifests(input, input, { facts });
+
+    expect([report.format, codesOf(report)]).toEqual(["refused", "222"]);
+  });
+
+  test("throws for an option that describes one resource", () => {
+    // @ts-expect-error
+    expect(() => compareManifests("[]", "[]", { type: "Deployment" })).toThrow(/unknown option "type"/);
+  });
+});
