@@ -140,7 +140,7 @@ function requireTools(tools) {
 
 /**
  * @param {string} scratch
- * @returns {Promise<Record<string, Buffer>>} The state of `APPLIED`, and a stale `tfplan` that passes every gate.
+ * @returns {Promise<Record<string, Buffer>>} The state of `APPLIED`, and a stale plan that passes every gate.
  */
 async function appliedFiles(scratch) {
   const folder = join(scratch, "applied");
@@ -148,10 +148,10 @@ async function appliedFiles(scratch) {
   await executeAll(scratch, folder, "terraform", [
     ["init"],
     ["apply", "-auto-approve"],
-    ["plan", "-out=tfplan"],
+    ["plan", "-out=prod.tfplan"],
   ]);
   return Object.fromEntries(
-    ["terraform.tfstate", "tfplan"].map((name) => [name, readFileSync(join(folder, name))]),
+    ["terraform.tfstate", "prod.tfplan"].map((name) => [name, readFileSync(join(folder, name))]),
   );
 }
 
