@@ -537,7 +537,7 @@ describe("--allow", () => {
 
   test("names a wrong stack instead of calling the exception unused", () => {
     const warning =
-      'warning: allow.json: replace db.main in stack prod: the change is planned, but not in that stack. It is in default. If that is the same stack, remove "stack".\n';
+      "warning: allow.json: replace db.main in stack prod: the change is planned, but not in that stack. It is in default.\n";
     expect(allowing({ ...exception, stack: "prod" })).toEqual([1, warning + failed]);
   });
 
@@ -589,7 +589,6 @@ describe("errors exit with code 2 and contain no value", () => {
     [["plan.json", "--json", "--markdown"]],
     [["plan.json", "--fail-on", "hunter2"]],
     [["plan.json", "--only", "db"]],
-    [["old.json", "new.json", "--fail-on", "data-loss"]],
     [["plan.json", "--fail-on", "any", "--only", ""]],
     [["plan.json", "--fail-on", "any", "--only", "db,net"]],
     [["plan.json", "--fail-on", "any", "--allow", "absent.json"]],

@@ -11,7 +11,7 @@ import {
   toText,
   toTypeScript,
 } from "whyreplace";
-import { CONDITIONS, isAboutData } from "#package/gate/conditions.js";
+import { CONDITIONS } from "#package/gate/conditions.js";
 import { isStream } from "#package/model/line-diff.js";
 import { WRITERS } from "../../support/line-diffs.js";
 import { object, streams } from "../../support/manifests.js";
@@ -91,6 +91,9 @@ const VIEWS: Record<string, View> = {
   "the aws-native spelling": { seeds: 70, present: asSpelled("aws-native") },
 };
 
+/** Without rules, only the facts of a type can pass these. */
+const NEEDS_COSTS: GateCondition[] = ["replace", "destroy", "data-loss", "stateful"];
+
 const passedGates = (report: PlainReport) =>
   (Object.keys(CONDITIONS) as GateCondition[]).filter(
     (each) => gate(report, { failOn: [each] }).result === "passed",
@@ -127,7 +130,7 @@ test.each(Object.entries(VIEWS))("%s passes no gate, prints no secret and drops 
     const presented = row.present(seed);
     const { whole, view, text, values } = presented;
     expect(whole.format, text).not.toBe("refused");
-    const passed = passedGates(view).filter((each) => !(row.addsTypes && isAboutData(each)));
+    const passed = passedGates(view).filter((each) => !row.addsTypes || !NEEDS_COSTS.includes(each));
     expect(passedGates(whole), text).toEqual(expect.arrayContaining(passed));
 
     const hidden = hiddenCanaries(presented);

@@ -15,7 +15,7 @@ export interface Presented {
 }
 
 export interface View {
-  /** Whether it states types that the whole input lacks, so that it may pass a gate on data. */
+  /** Whether it states types that the whole input lacks, so that their facts may pass a gate. */
   addsTypes?: boolean;
   seeds: number;
   present(seed: number): Presented;
