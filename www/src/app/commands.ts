@@ -17,12 +17,12 @@ export function shortcutsOf(app: App): Shortcut[] {
       ? withFocusedRow(app, (row, editor) => editor.toggle(row))
       : announcer.announce("Rules cannot be changed here.");
   const setInputOpen = (isOpen: boolean) => () => {
-    input.setOpen("documents", isOpen);
+    input.panels.setOpen("documents", isOpen);
     // If that removes the focused control, keep the focus in the element, so that its shortcuts still work.
     if (navigation.focused !== null) void navigation.recover("[data-region]");
   };
   const analyze = () => {
-    input.stopTyping();
+    input.typing.stop();
     analysis.schedule();
   };
 
@@ -51,7 +51,10 @@ export function shortcutsOf(app: App): Shortcut[] {
     ],
     ["Go from a row to its line, or back", { "Alt+Enter": () => followLink(app) }],
     ["Analyze now", { "Ctrl+Enter": analyze }],
-    ["Undo / redo", { "Ctrl+Z": () => input.step("undo"), "Ctrl+Shift+Z": () => input.step("redo") }],
+    [
+      "Undo / redo",
+      { "Ctrl+Z": () => input.undo.step("undo"), "Ctrl+Shift+Z": () => input.undo.step("redo") },
+    ],
   ];
 }
 

@@ -1,0 +1,115 @@
+// Undo and redo for the documents, rules and settings of both tabs.
+
+import type { Direction } from "../editor/types.js";
+import { type Inputs, inputsOf } from "../engine/inputs.js";
+import type { Example } from "../examples/examples.js";
+import type { RulesController } from "../rules/controller.js";
+import type { Context } from "../ui/context.js";
+import { History } from "./history.js";
+import type { Opener } from "./opener.js";
+import type { Panels } from "./panels.js";
+import type { Remedy, TriedRemedy } from "./remedy.js";
+import type { ResourceSettings } from "./resource-settings.js";
+import { NEW_SCOPE, type SettingsScope } from "./settings-scope.js";
+import type { InactiveTab, Tabs } from "./tabs.js";
+
+/** Everything that undo restores. */
+interface Snapshot extends Inputs {
+  example: Example | undefined;
+  inactiveTab: InactiveTab;
+  isEmptyPlanChosen: boolean;
+  tried: TriedRemedy | undefined;
+}
+
+interface Owner {
+  readonly context: Context;
+  readonly opener: Opener;
+  readonly panels: Panels;
+  readonly remedy: Remedy;
+  readonly rules: RulesController;
+  readonly settings: ResourceSettings;
+  readonly tabs: Tabs;
+  example: Example | undefined;
+  set(inputs: Partial<Inputs>): void;
+}
+
+export class Undo {
+  readonly history = new History(() => this.#snapshot());
+  /** The input that a script has set, once the user has changed it. */
+  original: Snapshot | undefined;
+
+  /** A scope is restored with its snapshot, but a change to it is no undo step. */
+  readonly #scopes = new WeakMap<Snapshot, SettingsScope>();
+
+  constructor(private readonly input: Owner) {}
+
+  /** Starts an undo step. Consecutive changes in one `run` are one step. */
+  record(run?: string): void {
+    this.original ??= this.#snapshot();
+    this.history.record(run);
+  }
+
+  clear(): void {
+    this.original = undefined;
+    this.history.clear();
+  }
+
+  can(direction: Direction): boolean {
+    return !this.input.context.host.readonly && this.history.can(direction);
+  }
+
+  /** Undoes or redoes the last change. */
+  step(direction: Direction): void {
+    const { opener, context } = this.input;
+    // A paste that is still being read is the last change, so wait for it before undoing or redoing.
+    if (opener.pending.size > 0) {
+      void Promise.allSettled(opener.pending).then(() => this.step(direction));
+      return;
+    }
+
+    const snapshot = this.can(direction) && this.history.step(direction);
+    if (!snapshot) return;
+
+    this.restore(snapshot);
+    context.announcer.announce(direction === "undo" ? "Undone" : "Redone");
+  }
+
+  /** Returns a function that says whether the input has changed since this call. */
+  watch(): () => boolean {
+    const before = this.#snapshot();
+    return () => this.history.differs(before);
+  }
+
+  #snapshot(): Snapshot {
+    const { context, example, tabs, remedy, settings } = this.input;
+    const snapshot = {
+      ...inputsOf(context.host),
+      example,
+      inactiveTab: tabs.inactive,
+      isEmptyPlanChosen: tabs.isEmptyPlanChosen,
+      tried: remedy.tried,
+    };
+    this.#scopes.set(snapshot, settings.scope);
+    return snapshot;
+  }
+
+  restore(snapshot: Snapshot): void {
+    const { example, inactiveTab, isEmptyPlanChosen, tried, ...inputs } = snapshot;
+    const { input } = this;
+    const { host, analysis, navigation } = input.context;
+
+    const isOtherResult = inputs.plan !== host.plan || inputs.report !== host.report;
+    analysis.isRestored ||= isOtherResult;
+    if (isOtherResult) input.panels.clearResult();
+    else if (inputs.rules !== host.rules) input.rules.expectEffect();
+    // The focused control may go away, as Reset does, so recover the focus afterward.
+    if (navigation.focused !== null) void navigation.recover("[data-region]");
+
+    input.set(inputs);
+    input.example = example;
+    input.tabs.inactive = inactiveTab;
+    input.tabs.isEmptyPlanChosen = isEmptyPlanChosen;
+    input.settings.scope = this.#scopes.get(snapshot) ?? NEW_SCOPE;
+    input.remedy.tried = tried;
+  }
+}
