@@ -62,7 +62,7 @@ impl LayoutEditor<'_> {
     /// Edits the members of `current`, which is the value of `key` unless it is the root.
     fn mapping(&mut self, current: Cursor, key: Option<Cursor>, wanted: Cursor, levels: usize) -> Option<()> {
         if current.length() == 0 {
-            return self.replace(written_range(current)?, wanted.json());
+            return self.fill(written_range(current)?, wanted);
         }
 
         let mut last_kept = None;
@@ -103,6 +103,19 @@ impl LayoutEditor<'_> {
             None => {}
         }
         Some(())
+    }
+
+    /// Replaces an empty value. If it is a mapping with comments, the members go below them.
+    fn fill(&mut self, empty: Range<usize>, wanted: Cursor) -> Option<()> {
+        let comments = inside_braces(self.text.get(empty.clone())?).unwrap_or_default().trim_end();
+        if comments.is_empty() {
+            return self.replace(empty, wanted.json());
+        }
+
+        let members = inside_braces(wanted.json())?.trim();
+        let line_break = self.line_break_to(empty.start);
+        let after_comments = empty.start + 1 + comments.len();
+        self.replace(after_comments..empty.end, &format!("{line_break}  {members}{line_break}}}"))
     }
 
     fn replace(&mut self, range: Range<usize>, text: &str) -> Option<()> {
@@ -179,6 +192,10 @@ impl LayoutEditor<'_> {
     }
 }
 
+fn inside_braces(mapping: &str) -> Option<&str> {
+    mapping.strip_prefix('{')?.strip_suffix('}')
+}
+
 /// A key without its quotes, if it needs none.
 fn yaml_key(key: Cursor<'_>) -> &str {
     let bare = key.json().trim_matches('"');
@@ -221,6 +238,8 @@ mod tests {
             (JSONC, "{'t': {'b': []}}", "'b': 'trim' ", ""),
             (JSONC, "{'t': {'c': 'set'}}", " // padded", ", // padded\n    'c': 'set'"),
             ("// None\n{}", "{'t': {'c': 'set'}}", "{}", "{\n  't': {\n    'c': 'set'\n  }\n}"),
+            ("{ // None\n}", "{'t': {'c': 'set'}}", "\n}", "\n  't': {\n    'c': 'set'\n  }\n}"),
+            ("{'t': { /* None */ }}", "{'t': {'c': 'set'}}", " }}", "\n  'c': 'set'\n}}"),
         ];
         for (written, rule, before, after) in table {
             assert_eq!(set(written, rule), Some(written.replace(before, after)), "{written} with {rule}");

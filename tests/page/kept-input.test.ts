@@ -31,6 +31,7 @@ describe("a row's menu", () => {
     ["YAML", '# Topics\n"*":\n  name: immutable # at creation\n'],
     ["JSON", '// Topics\n{\n  "*": {\n    "name": "immutable" // at creation\n  }\n}'],
     ["an empty rule set", "// Topics\n// at creation\n{}"],
+    ["an empty mapping", '// Topics\n{"*": {\n  // at creation\n}}'],
   ])("keeps the comments in %s", async (_, rules) => {
     await openLink({ ...PAIR, rules });
     const { verdict } = await shown.after(() => shown.mutability("size").selectOption("immutable"));
