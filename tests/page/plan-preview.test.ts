@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { review, toAlerts, unknown } from "whyreplace";
+import { compare, review, toAlerts, unknown } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
 import { Site } from "../support/browser/page.js";
 import { readPlan } from "../support/corpus.js";
@@ -68,6 +68,12 @@ test("an unreadable plan has a danger in place of the cards", async () => {
   const page = await open("hello");
   expect(await page.locator(".danger").count()).toBeGreaterThan(0);
   expect(await textsOf(page, "article")).toEqual([]);
+});
+
+test("the report of two documents has an error in place of the previous plan", async () => {
+  const page = await open(JSON.stringify(compare({ size: 1 }, { size: 2 })));
+  await page.locator("#filter").fill("a");
+  expect(await textsOf(page, "#counts, #alerts b, article")).toEqual(["", "This file cannot be shown."]);
 });
 
 test("a plan's text stays text, and shows no marker", async () => {
