@@ -5,8 +5,7 @@
 //   Row's effect   Forces replacement     No change
 //   Banner         Spurious replacement   No changes
 //
-// The core gives the second outcome only as `verdict`, so the rows' effects are derived here. Only element.js
-// has this module: see www/build/applied-rules.ts.
+// The core gives the second outcome only as `verdict`, so the rows' effects are derived here.
 
 import type { Conclusion, DiffRow, Prediction, RowEffect } from "#package/generated/types.js";
 import { conclusionOf, isRespelled, isUnaligned } from "#package/model/conclusion.js";
@@ -83,8 +82,10 @@ function conclusionFrom(changing: readonly PairRow[], written: Resource): Conclu
   };
   const { expected, open } = conclusion;
 
-  // Take the certainty from the verdict, unless it counts an open key as certainly removed.
-  const { atLeast, certainty } = written.verdict;
+  // Take the mildest action from the verdict, unless it counts an open key as certainly removed. Its own
+  // certainty would depend on whether the report was computed with provider facts.
+  const { atLeast } = written.verdict;
+  const certainty = atLeast === expected.action ? "definite" : "possible";
   if (open === undefined) return { ...conclusion, expected: { ...expected, atLeast, certainty } };
 
   const settled = changing.filter((each) => each.open === undefined);
