@@ -15,10 +15,16 @@ for (const block of document.querySelectorAll<HTMLElement>(".code > pre")) {
   block.after(button);
 }
 
+/** Of a console block, returns only the commands, with their continued lines. */
+function withoutOutput(text: string): string {
+  if (!text.startsWith("$ ")) return text;
+  return [...text.matchAll(/^\$ ((?:.*\\\n)*.*)/gm)].map(([, command]) => command).join("\n");
+}
+
 /** Returns the button's new label. The clipboard is unavailable on plain HTTP. */
 async function copy(block: HTMLElement): Promise<string> {
   try {
-    await navigator.clipboard.writeText(block.textContent.trimEnd());
+    await navigator.clipboard.writeText(withoutOutput(block.textContent).trimEnd());
     return "Copied";
   } catch {
     getSelection()?.selectAllChildren(block);

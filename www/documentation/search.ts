@@ -11,7 +11,16 @@ const list = document.querySelector("search ul") as HTMLUListElement;
 const status = document.querySelector("search output") as HTMLOutputElement;
 let search: Promise<SectionSearch> | undefined;
 
-input.addEventListener("input", async () => {
+input.addEventListener("input", showResults);
+input.addEventListener("keydown", async ({ key }) => {
+  if (key !== "Enter") return;
+  await showResults();
+  list.querySelector("a")?.click();
+});
+// After Back, a browser restores the query without an event, and only after `pageshow`.
+addEventListener("pageshow", () => setTimeout(() => input.value && showResults()));
+
+async function showResults(): Promise<void> {
   search ??= loadSearch();
   const find = await search.catch(() => undefined);
   if (find === undefined) {
@@ -24,11 +33,7 @@ input.addEventListener("input", async () => {
   list.replaceChildren(...results.slice(0, MAX_RESULTS).map(resultItem));
   const count = results.length === 0 ? "No results" : `${list.children.length} of ${results.length} shown`;
   status.value = input.value.trim() === "" ? "" : count;
-});
-
-input.addEventListener("keydown", ({ key }) => {
-  if (key === "Enter") list.querySelector("a")?.click();
-});
+}
 
 async function loadSearch(): Promise<SectionSearch> {
   const { sections } = (await import(/* @vite-ignore */ SECTIONS_MODULE)) as { sections: Section[] };
