@@ -35,9 +35,7 @@ const NOTHING: Given = { plan: "", old: "", new: "", type: "", oldIs: "inputs", 
 async function give(given: Given) {
   await shown.clear();
   await shown.page.locator(".empty").waitFor();
-  await shown.page.evaluate((given) => {
-    Object.assign(document.querySelector("why-replace") ?? {}, given);
-  }, given);
+  await shown.set(given);
 }
 
 /** The paths of all rows, once every fold is open and no more are left. */

@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { build } from "vite";
 import { describe, expect, test } from "vitest";
 import { type Hosted, Hosts, slotted } from "../support/browser/host.js";
-import type { VerdictEvent } from "../support/browser/page.js";
+import { fillEditor, type VerdictEvent } from "../support/browser/page.js";
 
 const hosts = await Hosts.open();
 
@@ -130,6 +130,50 @@ test("a property outlasts the slot that it has replaced", async () => {
   );
 });
 
+describe.each([
+  ["slots", false],
+  ["slots and a precomputed report", true],
+])("over %s, a property counts if it is set", async (_, isPrecomputed) => {
+  const same = { ...PAIR, new: PAIR.old };
+  const precomputed = (await hosts.load()).compare(same.old, same.new, { rules: RULES });
+  const lazy = slotted({ ...same, ...(isPrecomputed && { precomputed }) }, 'compact loading="lazy"');
+  const assigning = (size: number) =>
+    `<script>document.querySelector("why-replace").new = { size: ${size} }</script>`;
+
+  async function actionsAfterScrolling(host: Hosted): Promise<string[]> {
+    await host.element().evaluate((element) => element.scrollIntoView());
+    await host.title().waitFor();
+    return (await host.told<VerdictEvent>()).map(({ verdict }) => verdict.action);
+  }
+
+  test("before the definition", async () => {
+    expect(await actionsAfterScrolling(await hosts.show({ body: lazy + assigning(2) }))).toEqual(["replace"]);
+  });
+
+  test("while the element is lazy, also over an earlier one", async () => {
+    const host = await hosts.show({ body: `<div style="height: 5000px"></div>${lazy}${assigning(1)}` });
+    await host.page.waitForFunction(() => customElements.get("why-replace"));
+    await host.set({ new: PAIR.new });
+    expect(await actionsAfterScrolling(host)).toEqual(["replace"]);
+  });
+});
+
+test("a new setting discards only the reader's version of it, and Reset discards the rest", async () => {
+  const host = await hosts.show({ body: slotted(PAIR) });
+  const inputs = () =>
+    host.element().evaluate((each) => ["new", "rules"].map((name) => Reflect.get(each, name)));
+  await fillEditor(host.page.locator("#new-field"), '{"size":7}');
+  await expect.poll(() => host.page.locator("tbody.row").innerText()).toContain("7");
+  await host.page.locator("select.mutability").selectOption("mutable");
+  await expect.poll(() => host.title().innerText()).toBe("Update in place");
+
+  await host.set({ rules: "{ }" });
+  expect(await inputs()).toEqual(['{"size":7}', "{ }"]);
+
+  await host.page.getByRole("button", { name: "Reset" }).click();
+  expect(await inputs()).toEqual(['{"size":2}', "{ }"]);
+});
+
 describe("in React 19", async () => {
   // Each render passes new objects, and each verdict causes a render.
   hosts.write(
@@ -184,6 +228,19 @@ describe("in React 19", async () => {
 
     await render({});
     await host.element().locator(".empty").waitFor();
+  });
+
+  test("a render keeps the reader's edits, and the next example has none of them", async () => {
+    const { host, render, verdicts } = await showApp();
+    await render({ ...PAIR, compact: true });
+    await host.page.locator("select.mutability").selectOption("mutable");
+    await expect.poll(verdicts).toBe("2");
+    await settled(host);
+    expect(await host.title().innerText()).toBe("Update in place");
+
+    await render({ ...PAIR, new: { size: 3 }, compact: true });
+    await expect.poll(() => host.title().innerText()).toBe("Replacement");
+    expect(await host.page.getByRole("button", { name: "Reset" }).count()).toBe(0);
   });
 
   test("equal props fire one event", async () => {

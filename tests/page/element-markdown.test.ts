@@ -83,7 +83,13 @@ test.each<{ name: string; attributes?: string; slots?: string; properties?: obje
     slots: '<p slot="old">[3]</p><p slot="new">[4]</p>',
     inputs: ["[3]", "[4]", "{}"],
   },
-  { name: "document property", properties: { old: "[3]", new: "[4]" }, inputs: ["[3]", "[4]", "{}"] },
+  { name: "document property", properties: { new: "[4]" }, inputs: ["[1]", "[4]", '{"a": {}}'] },
+  { name: "single document attribute", attributes: 'old="[3]"', inputs: ["[3]", "[2]", '{"a": {}}'] },
+  {
+    name: "plan property",
+    properties: { plan: "Plan: 0 to add, 0 to change, 0 to destroy." },
+    inputs: ["", "", "{}"],
+  },
   { name: "rules attribute", attributes: 'rules="{}"', inputs: ["[1]", "[2]", "{}"] },
   { name: "rules slot", slots: '<p slot="rules">b: {}</p>', inputs: ["[1]", "[2]", "b: {}"] },
   { name: "rules property", properties: { rules: "b: {}" }, inputs: ["[1]", "[2]", "b: {}"] },
@@ -122,12 +128,15 @@ test("a lazy element shows its block until it starts", async () => {
   expect(await block.isVisible()).toBe(false);
 });
 
-test("highlighting a block again keeps the reader's edit, and editing the block is observed", async () => {
+test("highlighting a block again keeps the reader's edit, and a new document in it discards that", async () => {
   const host = await hosts.show({ body: `<why-replace compact>${BLOCK}</why-replace>` });
   const render = (html: string) =>
     host.element().evaluate((element, innerHTML) => Object.assign(element, { innerHTML }), html);
   await fillEditor(host.page.locator("#new-field"), "[5]");
 
-  await render(`<div>${BLOCK.replace("[1]", "<b>[6]</b>")}</div>`);
-  await expect.poll(() => inputsOf(host)).toEqual(["[6]", "[5]", '{"a": {}}']);
+  await render(`<div>${BLOCK.replace("[1]", "<b>[1]</b>")}</div>`);
+  expect(await inputsOf(host)).toEqual(["[1]", "[5]", '{"a": {}}']);
+
+  await render(BLOCK.replace("[1]", "[6]"));
+  expect(await inputsOf(host)).toEqual(["[6]", "[2]", '{"a": {}}']);
 });

@@ -1,4 +1,4 @@
-// After any sequence of properties, attributes, slots and code blocks, an element shows what a fresh one shows.
+// After any sequence of properties, attributes, slots, code blocks and edits, an element shows what a fresh one shows.
 /** @module-tag browser */
 
 import { expect, test } from "vitest";
@@ -48,7 +48,7 @@ const BLOCKS = {
   ],
 };
 
-type Channel = "property" | "attribute" | "slot" | "block";
+type Channel = "property" | "attribute" | "slot" | "block" | "reader";
 type Step = [channel: Channel, name: string, value: unknown];
 
 const VALUES: Record<Channel, Record<string, unknown[]>> = {
@@ -56,15 +56,17 @@ const VALUES: Record<Channel, Record<string, unknown[]>> = {
   attribute: ATTRIBUTES,
   slot: TEXTS,
   block: BLOCKS,
+  reader: { old: TEXTS.old.slice(0, 2), new: TEXTS.new, rules: TEXTS.rules.slice(0, 2) },
 };
 
 /** These hide the other inputs, so a walk soon takes them back. */
 const MASKING: unknown[] = [...TEXTS.plan, ...TEXTS.report, "input", "{"];
 
 /** Runs in the page. Returns what the walking element shows after a step, and what a fresh one shows in that state. */
-async function takeStep([step, state]: [Step, Step[]]): Promise<string[]> {
+async function takeStep([step, state, isRendered]: [Step, Step[], boolean]): Promise<string[]> {
   function apply(element: Element, [channel, name, value]: Step): void {
-    if (channel === "property") Reflect.set(element, name, value);
+    if (channel === "reader") Reflect.get(element, "editInputs").call(element, { [name]: value });
+    else if (channel === "property") Reflect.set(element, name, value);
     else if (channel !== "attribute")
       setChild(element, name, channel === "slot" ? { slot: name } : {}, value);
     else if (value === undefined) element.removeAttribute(name);
@@ -86,12 +88,16 @@ async function takeStep([step, state]: [Step, Step[]]): Promise<string[]> {
     const shown = document.createElement("div");
     shown.append(...[...(element.shadowRoot?.children ?? [])].map((child) => child.cloneNode(true)));
     for (const part of shown.querySelectorAll("#status, .editor")) part.remove();
+    // An error opens the options, and the reader's correction leaves them open.
+    if (Reflect.get(element, "edits").size > 0) shown.querySelector(".options")?.remove();
     const inputs = ["old", "new", "rules"].map((name) => Reflect.get(element, name));
     return `${shown.textContent} ${inputs.join(" ")}`.replace(/\s+/g, " ");
   }
 
-  const walking = document.querySelector("why-replace") as Element;
+  const walking = Reflect.get(window, "walking") as Element;
   apply(walking, step);
+  if (!isRendered) return [];
+  if (!walking.isConnected) document.body.append(walking);
 
   const fresh = document.createElement("why-replace");
   for (const each of state) apply(fresh, each);
@@ -102,20 +108,49 @@ async function takeStep([step, state]: [Step, Step[]]): Promise<string[]> {
   return texts;
 }
 
-// Between a property and markup, the later one wins, so their order is part of the state. No walk mixes them.
-test.each<[seed: number, channels: Channel[]]>([
-  [1, ["property"]],
-  [2, ["slot", "attribute"]],
-  [3, ["block", "block", "slot", "attribute"]],
-])("walk %i, over %j", async (seed, channels) => {
+const isMarkup = ([channel]: Step) => channel === "slot" || channel === "attribute";
+
+/** The state after a step, in an order in which a fresh element can take it: the markup, the properties, the edits. */
+function stateAfter(state: readonly Step[], step: Step): Step[] {
+  const [channel, name, value] = step;
+  const others = state.filter((each) => each[0] !== channel || each[1] !== name);
+  const next = value === undefined && channel !== "property" ? others : [...others, step];
+
+  const stated = (steps: readonly Step[]) => {
+    const own = steps.filter((each) => isMarkup(each) && each[1] === name);
+    return (own.find(([each]) => each === "slot") ?? own[0])?.[2];
+  };
+  const endsProperty = stated(next) !== undefined && stated(next) !== stated(state);
+
+  const given = (steps: readonly Step[]) =>
+    steps.find((each) => each[0] === "property" && each[1] === name)?.[2];
+  const isNew = given(next) !== given(state);
+  const endsEdit = (edited: string) =>
+    isNew && (edited === name || ["old", "new", "plan", "report"].includes(name));
+
+  const properties = next.filter((each) => each[0] === "property" && !(endsProperty && each[1] === name));
+  const edits = next.filter((each) => each[0] === "reader" && !endsEdit(each[1]));
+  return [...next.filter((each) => isMarkup(each) || each[0] === "block"), ...properties, ...edits];
+}
+
+test.each<[seed: number, channels: Channel[], stepsBeforeRender: number]>([
+  [1, ["property"], 0],
+  [2, ["slot", "attribute"], 0],
+  [3, ["block", "block", "slot", "attribute"], 0],
+  [4, ["property", "slot", "attribute", "block"], 8],
+  [5, ["property", "property", "slot", "block"], 15],
+  [6, ["property", "reader"], 4],
+])("walk %i, over %j", async (seed, channels, stepsBeforeRender) => {
   const draw = seeded(seed);
   const pick = <Item>(items: readonly Item[]) => items[draw(items.length)] as Item;
-  const { page } = await hosts.show({ body: "<why-replace></why-replace>" });
+  const { page } = await hosts.show({ body: "" });
   await page.waitForFunction(() => customElements.get("why-replace"));
+  await page.evaluate(() => void Reflect.set(window, "walking", document.createElement("why-replace")));
 
   function nextStep(state: readonly Step[]): Step {
     const masking = state.filter(([, , value]) => MASKING.includes(value));
-    const removable = masking.length > 0 && draw(2) === 0 ? masking : state;
+    const ofHost = state.filter(([channel, , value]) => channel !== "reader" && value !== undefined);
+    const removable = masking.length > 0 && draw(2) === 0 ? masking : ofHost;
     if (removable.length > 0 && (removable === masking || draw(5) === 0)) {
       const [channel, name] = pick(removable);
       return [channel, name, undefined];
@@ -131,10 +166,14 @@ test.each<[seed: number, channels: Channel[]]>([
   while (trail.length < STEPS) {
     const step = nextStep(state);
     trail.push(step);
-    state = [...state.filter(([channel, name]) => channel !== step[0] || name !== step[1]), step];
-    state = state.filter(([, , value]) => value !== undefined);
+    state = stateAfter(state, step);
 
-    const [walked, fresh] = await page.evaluate(takeStep, [step, state] as [Step, Step[]]);
+    const isRendered = trail.length > stepsBeforeRender;
+    const [walked, fresh] = await page.evaluate(takeStep, [step, state, isRendered] as [
+      Step,
+      Step[],
+      boolean,
+    ]);
     expect(walked, JSON.stringify(trail.slice(-4))).toBe(fresh);
   }
 });

@@ -89,6 +89,29 @@ test("going to a row leaves the host's URL alone", async () => {
   expect([page.url(), await page.locator("#list a").count()]).toEqual([url, 0]);
 });
 
+test.each([
+  ["a flex row", "display: flex"],
+  ["a centered flex column", "display: flex; flex-direction: column; align-items: center"],
+  ["a centered grid", "display: grid; place-items: center"],
+])("takes the width of %s, within its margins", async (_, style) => {
+  const element = slotted(TOPIC, 'readonly style="margin: 10px"');
+  const host = await hosts.show({ body: `<div style="width: 760px; ${style}">${element}</div>` });
+  await host.title().waitFor();
+  expect((await host.element().boundingBox())?.width).toBe(740);
+});
+
+test("no control lies over a host's popup", async () => {
+  const popup = '<div id="popup" style="position: fixed; z-index: 1; inset: 0"></div>';
+  const host = await hosts.show({ body: popup + slotted(TOPIC, "compact") });
+  await host.title().waitFor();
+
+  const topmost = await host.page.locator("#options").evaluate((button) => {
+    const { x, y } = button.getBoundingClientRect();
+    return document.elementFromPoint(x + 5, y + 5)?.id;
+  });
+  expect(topmost).toBe("popup");
+});
+
 describe("inputs", () => {
   test("documents in slots, settings in attributes", { tags: "journey" }, () =>
     within({ body: SPURIOUS }, async (host) => {
@@ -534,11 +557,10 @@ describe("the manifest", () => {
     within({ body: "" }, async (host) => {
       await host.page.waitForFunction(() => customElements.get("why-replace"));
       const kind = await host.page.evaluate(() => {
-        const kind = customElements.get("why-replace") as unknown as Record<
-          "properties" | "observedAttributes",
-          string[]
-        >;
-        return { properties: Object.keys(kind.properties), attributes: [...kind.observedAttributes] };
+        const kind = customElements.get("why-replace") as CustomElementConstructor;
+        const members = Object.getOwnPropertyDescriptors(Object.getPrototypeOf(kind.prototype));
+        const properties = Object.keys(members).filter((name) => members[name]?.set);
+        return { properties, attributes: [...Reflect.get(kind, "observedAttributes")] as string[] };
       });
       // These are internal.
       const isOurs = (name: string) => !["example", "examples", "olds", "precomputed"].includes(name);
@@ -547,11 +569,12 @@ describe("the manifest", () => {
       expect(names("attributes")).toEqual([...kind.attributes, "loading"].filter(isOurs).sort());
     }));
 
-  test("has the attributes in the TypeScript declarations", () => {
+  test("has the attributes, properties and events in the JSX declarations", () => {
     const [, declared = ""] =
       /interface WhyReplaceAttributes \{([^}]*)\}/.exec(readFileSync("www/src/public.d.ts", "utf8")) ?? [];
     const told = [...declared.matchAll(/^ {2}"?([\w-]+)"?\?:/gm)].map(([, name]) => name);
-    expect(told.sort()).toEqual(names("attributes"));
+    const handlers = names("events").map((name) => `on${name}`);
+    expect(new Set(told)).toEqual(new Set([...names("attributes"), ...names("members"), ...handlers]));
   });
 
   test("lists the actual parts and CSS properties", () =>

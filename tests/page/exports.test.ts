@@ -38,9 +38,7 @@ async function openTab(name: Tab) {
 }
 
 async function openPlan(plan = terraformPlan()) {
-  await shown.page.evaluate((plan) => {
-    Object.assign(document.querySelector("why-replace") ?? {}, { plan, rules: "{}" });
-  }, plan);
+  await shown.set({ plan, rules: "{}" });
   await new Inspector(shown.page).loaded();
 }
 
@@ -374,4 +372,65 @@ test.each(["typescript", "python"])("the preview of %s is highlighted, and keeps
   expect(await shown.page.locator(".preview img").count()).toBe(0);
   expect(await preview()).toBe((await download()).text);
   expect(await violations(shown)).toEqual([]);
+});
+
+test("while the rules are invalid, nothing is exported or shared, also after an edit of a document", async () => {
+  await shown.compare('{"conn": "horse", "size": 1}', '{"conn": "staple", "size": 2}');
+  await shown.openOptions();
+  await shown.fill("rules", '{"*": {"conn": ["secret"], "size": "imutable"}}');
+  await shown.page.locator("[data-rules=previous]").waitFor();
+  await shown.fill("new", '{"conn": "staple", "size": 3}');
+  await shown.page.locator("[data-rules=none]").waitFor();
+
+  for (const name of ["Export", "Share"])
+    expect(await shown.page.getByRole("button", { name, exact: true }).isDisabled()).toBe(true);
+
+  const toasts = await recordToasts(shown.page);
+  await resetClipboard();
+  await shown.page.locator(".verdict").press("l");
+  await shown.page.keyboard.press("m");
+  await expect.poll(toasts).toHaveLength(1);
+  expect([await clipboard(), await shown.page.locator("dialog[open]").count()]).toEqual(["nothing", 0]);
+});
+
+test("the empty Plan tab does not share the hidden documents", async () => {
+  await shown.page.getByRole("button", { name: "Plan", exact: true }).click();
+  await shown.page.keyboard.press("l");
+  await shown.page.keyboard.press("?");
+  await shown.page.locator("#help[open]").waitFor();
+  expect(await shown.page.locator("#share").count()).toBe(0);
+});
+
+describe("the rules, with suggestions,", () => {
+  async function exportRules(rules: string) {
+    await shown.compare('{"size": "6"}', '{"size": 6}', rules);
+    await shown.openExport("rules");
+  }
+
+  test("keep their comments, and YAML is named as such", async () => {
+    await exportRules('# Topics\n"*":\n  size: immutable # at creation\n');
+    expect(await preview()).toMatch(/^# Topics\n.*integer.* # at creation\n/s);
+
+    const downloading = shown.page.waitForEvent("download");
+    await shown.page.getByRole("button", { name: "Download" }).click();
+    expect((await downloading).suggestedFilename()).toBe("whyreplace-rules.yaml");
+    expect(await shown.page.locator("#export [role=alert]").count()).toBe(0);
+  });
+
+  test("say if they cannot", async () => {
+    await exportRules('"*":\n  size:\n    - immutable # at creation\n    - unique\n');
+    expect(await shown.page.locator("#export [role=alert]").innerText()).toContain("comments");
+  });
+});
+
+test.each([
+  ["two lists", '[{"a": 1}]', '[{"a": 2}]'],
+  ["an object and a list", '{"a": 1}', "[2]"],
+])("no code is generated for %s", async (_, old, now) => {
+  await shown.compare(old, now);
+  await shown.page.locator("[data-menu=Export] summary").click();
+  await shown.page.locator("[data-export=typescript]").click();
+
+  await expect.poll(() => shown.page.locator("#exported").innerText()).toContain("must be objects");
+  expect(await shown.page.locator("pre.preview").count()).toBe(0);
 });

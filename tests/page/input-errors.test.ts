@@ -38,10 +38,7 @@ test.each(["<html><body>404</body></html>", '{"a": 1 "b": 2}'])("do not prompt f
 
 test("a 5 MB line is excerpted around the error", async () => {
   const line = `{"a": [${"1,".repeat(2_500_000)}`;
-  await shown.page.evaluate(
-    (line) => Object.assign(document.querySelector("why-replace") ?? {}, { new: line }),
-    line,
-  );
+  await shown.set({ new: line });
   const problem = shown.page.locator("#new-problem .problem");
   await problem.waitFor();
   expect(await problem.innerText()).toMatch(/^Line 1, column 5000008: /);

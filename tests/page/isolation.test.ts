@@ -16,11 +16,7 @@ const status = () => shown.page.locator("#status").innerText();
 const title = () => shown.page.locator(".plan-summary").innerText();
 const inspector = new Inspector(shown.page);
 
-async function set(properties: object) {
-  await shown.page.evaluate((properties) => {
-    Object.assign(document.querySelector("why-replace") ?? {}, properties);
-  }, properties);
-}
+const set = (properties: object) => shown.set(properties);
 
 async function openPlan(rules = "{}") {
   await set({ plan: terraformPlan(), rules });

@@ -113,6 +113,19 @@ describe("the frame", () => {
     ]);
   });
 
+  test("a repeated message discards the reader's edits", async () => {
+    const page = await framed();
+    const frame = page.frameLocator("iframe");
+    const message = { whyreplace: 1, kind: "show", inputs: { old: '{"a": 1}', new: '{"a": 2}' } };
+    await post(page, message);
+    await frame.locator("select.mutability").selectOption("immutable");
+    await frame.getByRole("heading", { name: "Replacement" }).waitFor();
+
+    await post(page, message);
+    await expect.poll(async () => (await told(page)).length).toBe(3);
+    expect((await told(page))[2]).toMatchObject({ verdict: { verdict: { action: "update" } } });
+  });
+
   test("allows copying", async () => {
     const page = await framed();
     const frame = page.frameLocator("iframe");

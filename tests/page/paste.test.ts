@@ -107,8 +107,26 @@ describe("a paste into a field with the user's text", () => {
     await clickInto("new");
     await shown.paste('{"a": 2}');
     await expect.poll(texts).toEqual([OWN, '{"a": 2}']);
-    await shown.page.keyboard.press("ControlOrMeta+z");
+    await shown.page.getByRole("button", { name: "Undo the paste" }).click();
     await expect.poll(texts).toEqual([OWN, OWN]);
+    expect(await shown.page.locator(".lost-text").count()).toBe(0);
+  });
+
+  test.each([
+    ["a further YAML document", "a: 1\n", "", "---\nb: 2\n"],
+    ["a YAML document between two", "---\na: 1\n", "---\nc: 3", "---\nb: 2\n"],
+    ["an element that still lacks its comma", '{"l": [{"x": 1},', ' {"x": 3}]}', '{"x": 2}'],
+    ["an element after the last", '{"l": [{"x": 1}', "]}", '{"x": 2}'],
+    ["part of an unfinished document", '{"l": [{"x": 1},', "", '{"x": 2}'],
+    ["a value in JSON with comments", '{ // note\n"l": [1,', "]}", "[2]"],
+    ["no complete document", '{"a": 1', "}", '{"b": {"c": 1}'],
+  ])("is inserted if it is %s", async (_, before, after, text) => {
+    await shown.fill("new", before + after);
+    for (const _ of after) await shown.page.keyboard.press("ArrowLeft");
+    await shown.paste(text);
+
+    await expect.poll(texts).toEqual([OWN, before + text + after]);
+    expect(await shown.page.locator(".lost-text").count()).toBe(0);
   });
 
   test("is inserted if it fits there", async () => {

@@ -102,3 +102,15 @@ describe("search", () => {
     await expect.poll(inspector.addresses).toEqual(["store_key.fresh"]);
   });
 });
+
+test("a filter that hides every match says so, and a fold counts the members that it shows", async () => {
+  await inspector.show(alikePlan(12));
+  await inspector.search("store_host.n7");
+  await expect.poll(() => inspector.texts(".fold .subject > b")).toEqual(["1 of 12 resources"]);
+
+  await inspector.show();
+  await inspector.filter("Destroy").check();
+  await inspector.search("store_bucket");
+  await page.getByRole("button", { name: "Show them" }).click();
+  await expect.poll(inspector.addresses).toEqual(["store_bucket.logs"]);
+});

@@ -3,10 +3,11 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { review } from "whyreplace";
 import { oneLine, PageInspector, sharedInspector } from "../support/browser/inspector.js";
-import { violations } from "../support/browser/page.js";
+import { recordToasts, violations } from "../support/browser/page.js";
 import { alikePlan, calmPlan, ROWS, TOTALS, terraformPlan } from "../support/browser/plan.js";
-import { planOf, REPLACE } from "../support/plans.js";
+import { planOf, REPLACE, updated } from "../support/plans.js";
 
 const { site, shown, page, inspector } = await sharedInspector();
 
@@ -202,20 +203,68 @@ describe("a plan that changes no resource", () => {
   });
 });
 
-test("a new plan leads with its comparison to the previous one", async () => {
-  await inspector.showRow();
-  await inspector.paste(
-    terraformPlan()
-      .replace(/"partitions":6\b/, '"partitions":"6"')
-      .replace('["delete","create"]', '["no-op"]'),
-  );
-  await expect
-    .poll(async () => oneLine((await page.locator(".previous-plan").allTextContents()).join()))
-    .toMatch(/1 resolved.*store_topic\.orders/);
-  expect(await page.locator(".previous-plan").innerText()).not.toContain("store_topic.orders");
+describe("the comparison with the previous plan", () => {
+  const FIXED = terraformPlan().replace('["delete","create"]', '["no-op"]');
+  const offer = page.getByRole("button", { name: "Compare with the previous plan" });
+  const comparison = page.locator(".previous-plan");
 
-  await page.getByRole("button", { name: "Dismiss" }).click();
-  await page.locator(".previous-plan").waitFor({ state: "detached" });
+  test("is offered after a second paste, and opens both plans with their rules", async () => {
+    await inspector.show();
+    expect(await offer.count()).toBe(0);
+    await inspector.show(FIXED);
+    await shown.openOptions();
+    await shown.after(() => shown.fill("rules", '{"store_bucket": {"days": "secret"}}'));
+    expect(await comparison.count()).toBe(0);
+
+    await shown.after(() => offer.click());
+    expect(oneLine(await comparison.innerText())).toMatch(/1 resolved.*store_topic\.orders/);
+    expect(await shown.rules()).toContain("secret");
+  });
+
+  test("redacts a value that only the previous plan marks as sensitive", async () => {
+    const change = updated(
+      "store_db.main",
+      '{"id": "d", "note": "a"}',
+      '{"id": "d", "note": "correct horse"}',
+    );
+    await inspector.show(planOf([{ ...change, change: { after_sensitive: '{"note": true}' } }]));
+    await inspector.show(planOf([change]));
+    await shown.after(() => offer.click());
+
+    await inspector.open("store_db.main");
+    expect(await page.locator(".plan").innerHTML()).not.toContain("horse");
+  });
+
+  test.each<[string, () => Promise<unknown>]>([
+    ["an example", () => shown.after(() => shown.example("terraform"))],
+    ["a script's plan", () => shown.after(() => shown.set({ plan: terraformPlan(1) }))],
+    ["Clear", () => inspector.show().then(() => page.getByRole("button", { name: "Clear" }).click())],
+    [
+      "a saved report",
+      () => inspector.show().then(() => inspector.show(JSON.stringify(review(calmPlan("output_changes"))))),
+    ],
+  ])("is not offered after %s", async (_, enter) => {
+    await enter();
+    await inspector.show(FIXED);
+    expect([await offer.count(), await comparison.count()]).toEqual([0, 0]);
+  });
+});
+
+test("a plan that is pasted into the search box opens, and other text is searched for", async () => {
+  await inspector.show();
+  await inspector.paste('{"days": 7}', "#search");
+  await expect.poll(() => page.getByRole("searchbox").inputValue()).toBe('{"days": 7}');
+
+  await shown.after(() => inspector.paste(alikePlan(2), "#search"));
+  await expect.poll(inspector.addresses).toContain("store_net.main");
+});
+
+test("an HTML report is not read as a document", async () => {
+  const toasts = await recordToasts(page);
+  const file = { name: "plan.html", mimeType: "text/html", buffer: Buffer.from("<!doctype html>") };
+  await page.locator("#old-file").setInputFiles(file);
+  await expect.poll(toasts).toEqual([expect.stringContaining("in a browser")]);
+  expect(await shown.text("old")).toBe("");
 });
 
 describe("several inputs in a row", () => {

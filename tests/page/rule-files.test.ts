@@ -43,13 +43,31 @@ test.each(["resources.yml", "generated.yml", "pulumi-schema.json", "terraform-sc
   },
 );
 
-test("a whyreplace rule set applies after the existing rules, and can be undone", async () => {
-  await shown.after(() => shown.fill("rules", '{"*": {"b": "set"}}'));
-  const told = await shown.after(() => load(ruleSet("ours.json", { "*": { a: "integer", b: "ignore" } })));
-  expect(told.verdict.action).toBe("no-op");
-  expect(await rules()).toEqual({ "*": { a: "integer", b: ["set", "ignore"] } });
+test("a rule set replaces the page's keywords of its families, says so, and can be undone", async () => {
+  const own = { "*": { a: ["mutable", "trim"], b: ["secret", "computed"] } };
+  await shown.after(() => shown.fill("rules", JSON.stringify(own)));
+  const told = await shown.after(() => load(ruleSet("ours.json", { "*": { a: "immutable", b: "ignore" } })));
+
+  expect(told.verdict.action).toBe("replace");
+  expect(await rules()).toEqual({ "*": { a: ["trim", "immutable"], b: ["secret", "ignore"] } });
+  expect(await shown.page.locator(".overridden code").allInnerTexts()).toEqual([
+    "mutable",
+    "a",
+    "computed",
+    "b",
+  ]);
+
   await shown.after(() => shown.page.getByRole("button", { name: "Undo", exact: true }).click());
-  expect(await rules()).toEqual({ "*": { b: "set" } });
+  expect(await rules()).toEqual(own);
+});
+
+test("a converted schema replaces nothing", async () => {
+  await shown.after(() => shown.fill("rules", '{"topics:index:Topic": {"name": "mutable"}}'));
+  await load(file("schema.json", ruleFile("pulumi-schema.json")));
+
+  const words = [JSON.parse(await shown.rules())["topics:index:Topic"].name].flat();
+  expect([words.includes("mutable"), words.includes("immutable")]).toEqual([true, false]);
+  expect(await shown.page.locator(".overridden").count()).toBe(0);
 });
 
 test("the earlier file's cost rule wins", async () => {

@@ -79,10 +79,7 @@ async function opened(link: string): Promise<Shown> {
 }
 
 const openPlan = async (plan: string, rules = "{}") => {
-  const given = { plan, rules };
-  await shown.page.evaluate((given) => {
-    Object.assign(document.querySelector("why-replace") ?? {}, given);
-  }, given);
+  await shown.set({ plan, rules });
   await shown.page.locator("#list").waitFor();
 };
 

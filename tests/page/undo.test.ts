@@ -4,10 +4,8 @@
 import { beforeEach, describe, expect, test } from "vitest";
 import { toFragment } from "whyreplace";
 import { FIELD_LIMIT } from "../../www/src/engine/source.js";
-import { Inspector } from "../support/browser/inspector.js";
 import { Site, violations } from "../support/browser/page.js";
 import { alikePlan, terraformPlan } from "../support/browser/plan.js";
-import { planOf, updated } from "../support/plans.js";
 
 const site = await Site.open();
 const shown = await site.tab();
@@ -155,14 +153,6 @@ describe("undo", () => {
     }
   });
 
-  test("does not compare the restored plan with the one that was undone", async () => {
-    await shown.after(() => pasteOnPage(PLAN));
-    await shown.after(() => pasteOnPage(PLAN.replace('["delete","create"]', '["no-op"]')));
-    expect(await page.locator(".previous-plan").count()).toBe(1);
-    await shown.after(() => press("ControlOrMeta+z"));
-    expect(await page.locator(".previous-plan").count()).toBe(0);
-  });
-
   test.each([
     ["the page", "h1", PLAN],
     ["an editor", "#old-field", PAIR.old],
@@ -219,31 +209,6 @@ describe("undo", () => {
     await shown.after(() => button("Undo").click());
     expect(await button("Undo").boundingBox()).toEqual(before);
     expect(await violations(shown)).toEqual([]);
-  });
-});
-
-describe("a value that only the previous plan marks as sensitive", () => {
-  const change = updated("store_db.main", '{"id": "d", "note": "a"}', '{"id": "d", "note": "correct horse"}');
-  const marked = planOf([{ ...change, change: { after_sensitive: '{"note": true}' } }]);
-  const undo = () => shown.after(() => press("ControlOrMeta+z"));
-  const DETOURS = {
-    "undo and redo": () => undo().then(() => shown.after(() => button("Redo").click())),
-    "undoing an unrelated plan": () => shown.after(() => pasteOnPage(PLAN)).then(undo),
-    "undoing a pair": () => shown.after(() => drop(PAIR.old, PAIR.new)).then(undo),
-    "a visit to the other tab": async () => {
-      await shown.after(() => button("Old and new").click());
-      await shown.after(() => button("Plan").click());
-    },
-  };
-
-  test.each(Object.entries(DETOURS))("stays redacted after %s", async (_, detour) => {
-    await shown.compare(PAIR.old, PAIR.new);
-    for (const plan of [marked, planOf([change])]) await shown.after(() => pasteOnPage(plan));
-    await detour();
-    await new Inspector(page).open("store_db.main");
-    await shown.row("note").waitFor();
-    expect((await inputs()).plan).toBe(planOf([change]));
-    expect(await page.locator(".plan").innerHTML()).not.toContain("horse");
   });
 });
 

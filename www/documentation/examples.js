@@ -1,4 +1,4 @@
-// Starts the element when the first example nears the viewport. Two documents are in its slots; a plan has a field above it.
+// Starts the element when the first example nears the viewport. Its input is in its slots, and a plan also has a field above it.
 
 const examples = document.querySelectorAll(".example");
 
@@ -20,12 +20,10 @@ function bind(example) {
   const field = example.querySelector("textarea");
   if (field === null) return;
   // The element has its own Reset button for two documents.
-  const reset = Object.assign(document.createElement("button"), { textContent: "Reset" });
+  const reset = Object.assign(document.createElement("button"), { textContent: "Reset", hidden: true });
   const show = () => {
     element.plan = field.value;
     reset.hidden = field.value === field.defaultValue;
-    // The reader may edit the plan before the element has read the report of the original.
-    if (!reset.hidden) element.querySelector("[slot=precomputed]")?.remove();
   };
   reset.addEventListener("click", () => {
     field.value = field.defaultValue;
@@ -34,5 +32,6 @@ function bind(example) {
   });
   field.addEventListener("input", show);
   element.before(reset);
-  show();
+  // The slot has the first text, and the reader may have edited it by now.
+  if (field.value !== field.defaultValue) show();
 }

@@ -52,6 +52,7 @@ function reply(message: FrameMessage): void {
 async function show({ id, theme, properties }: FrameRequest): Promise<FrameMessage> {
   document.documentElement.setAttribute("data-theme", theme);
   Object.assign(element, properties);
+  element.startOver();
   const given = inputsOf(element);
 
   const answer = await element.answer();

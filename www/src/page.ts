@@ -1,5 +1,6 @@
 // The entry point of the standalone page: shared links, the warning before leaving, the theme and the privacy dialog.
 
+import { DEFAULT_INPUTS } from "./engine/inputs.js";
 import { EXAMPLES } from "./examples/examples.js";
 import { THEMES, type Theme } from "./theme.js";
 import { WhyReplace } from "./why-replace.js";
@@ -45,7 +46,9 @@ element().shareBase = pageUrl.startsWith("file:") ? undefined : pageUrl.split("?
 // After a reload or back navigation, an example could be mistaken for the user's previous result.
 const [visit] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
 if (openLink() || /reload|back/.test(visit?.type ?? "")) element().removeAttribute("example");
-if (element().example) element().precomputed = document.querySelector("[slot=precomputed]")?.textContent;
+const example = EXAMPLES.find(({ id }) => id === element().example);
+const report = document.querySelector("[slot=precomputed]")?.textContent;
+if (example && report) element().precomputed = { report, inputs: { ...DEFAULT_INPUTS, ...example.inputs } };
 addEventListener("hashchange", openLink);
 // By then, the module has been downloaded.
 addEventListener("load", () => element().activate());

@@ -12,6 +12,8 @@ export function shortcutsOf(app: App): Shortcut[] {
   const { analysis, navigation, announcer, input, rules, plan, exports } = app;
   const unlessSaved = (action: () => unknown) => () =>
     analysis.isSaved ? announcer.announce("Not available in a saved report.") : action();
+  // The empty Plan tab hides the result of the other one.
+  const ifShown = (action: () => unknown) => () => input.awaitsPlan || action();
   const toggleRule = () =>
     rules.canEdit
       ? withFocusedRow(app, (row, editor) => editor.toggle(row))
@@ -41,8 +43,8 @@ export function shortcutsOf(app: App): Shortcut[] {
     ],
     ["Toggle the row's rule", { x: toggleRule }],
     ["List unchanged keys", { u: unlessSaved(() => showUnchanged(app)) }],
-    ["Copy as Markdown", { m: () => exports.copy("markdown") }],
-    ["Share a link", { l: () => plan.shareLink() }],
+    ["Copy as Markdown", { m: ifShown(() => exports.copy("markdown")) }],
+    ["Share a link", { l: ifShown(() => plan.shareLink()) }],
     ["Collapse / expand the input", { "[": setInputOpen(false), "]": setInputOpen(true) }],
     ["Show shortcuts", { "?": () => showHelp(app) }],
     [

@@ -13,9 +13,9 @@ import {
 } from "whyreplace";
 import { isOfTool } from "#package/api/compare-plans.js";
 import { areYamlDocuments, compareDiff, comparePasted, isDiff } from "#package/api/pasted.js";
+import { withSecretsOf } from "#package/lazy/reports.js";
 import { areComparable } from "#package/model/compared-plans.js";
 import type { Report } from "#package/model/report.js";
-import { isPlan } from "#package/model/resources.js";
 import { stackNames } from "#package/model/stack-names.js";
 import { areTemplates, isTemplate } from "#package/tools/cloudformation/detect.js";
 import { nameList } from "#package/view/plan/resource/labels.js";
@@ -24,7 +24,6 @@ import { rich } from "#package/view/rich-text.js";
 import { excerpt } from "../report/excerpt.js";
 import type { Problem, Result, Side } from "../report/types.js";
 import { pairOptions, planOptions, type Settings } from "./inputs.js";
-import { inheritSecrets, keepSecrets, withKeptSecrets } from "./kept-secrets.js";
 import { type Content, isEmpty, readSource, type Source, textOf } from "./source.js";
 
 export type Sources = Record<Side, Source> & { plan: Source | File[] };
@@ -35,8 +34,6 @@ export type InputContents =
   | { stacks: { name: string; input: Content }[] };
 type Analyzed = { report: Report } & Pick<Result, "sincePrevious">;
 
-/** A larger plan is not compared with the next one that is pasted. */
-const MAX_PREVIOUS_RESOURCES = 2000;
 const MAX_EXCERPTS = 100;
 
 export async function readDocuments({ old, new: now, plan }: Sources): Promise<InputContents> {
@@ -70,25 +67,13 @@ export const needsSchemas = (documents: InputContents): boolean =>
   "old" in documents && areTemplates(textOf(documents.old), textOf(documents.new));
 
 /** `schemas` is given if the documents are templates. */
-export function analyze(
-  documents: InputContents,
-  settings: Settings,
-  schemas?: string,
-  previous?: Report,
-): Analyzed {
+export function analyze(documents: InputContents, settings: Settings, schemas?: string): Analyzed {
   const options = planOptions(settings);
   if ("stacks" in documents) return { report: reviewStacks(documents.stacks, options) };
 
   if ("diff" in documents) return { report: compareDiff(documents.diff, pairOptions(settings)) };
 
-  if ("plan" in documents) {
-    const report = withKeptSecrets(review(documents.plan, options));
-    if (!previous || !isPlan(previous) || previous.resources.length > MAX_PREVIOUS_RESOURCES)
-      return { report };
-    if (!areComparable(comparePlans(previous, report))) return { report };
-    keepSecrets(report, previous);
-    return compareWithPrevious(report, previous);
-  }
+  if ("plan" in documents) return { report: review(documents.plan, options) };
 
   const { old, new: now } = documents;
   if (schemas !== undefined) return { report: reviewTemplates(old, now, { ...options, schemas }) };
@@ -119,7 +104,7 @@ function analyzePlans(old: Plan, now: Plan): Analyzed | undefined {
 
 /** A value that is sensitive in the previous plan is redacted in the new one too. */
 function compareWithPrevious(plan: Plan, previous: Plan): Analyzed {
-  const report = inheritSecrets(plan, previous);
+  const report = withSecretsOf(plan, previous);
   const plans = comparePlans(previous, report);
   const { summary, resolved } = comparedPlansView(plans);
   const items = resolved.items.map((line) => rich`No longer planned: ${line}`);

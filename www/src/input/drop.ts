@@ -7,12 +7,30 @@ import type { Opener } from "./opener.js";
 export function handlePaste(opener: Opener, event: ClipboardEvent): void {
   const files = [...(event.clipboardData?.files ?? [])];
   const text = event.clipboardData?.getData("text") ?? "";
+  const [field] = event.composedPath();
+  const mayBePlan = /^[[{]|\n/.test(text.trim());
+  if (field instanceof HTMLInputElement && field.id === "search" && mayBePlan) {
+    event.preventDefault();
+    opener.openIfPlan(text, () => insert(field, text));
+    return;
+  }
+
   const isDocument =
     isWithin(event, "textarea#plan-field") || (isWithin(event, "input#type") && /[{\n]/.test(text.trim()));
   if ((focusOf(event) === "text" && !isDocument) || (files.length === 0 && text.trim() === "")) return;
   event.preventDefault();
   if (files.length > 0) opener.openFiles(files);
   else opener.open(text);
+}
+
+function insert(field: HTMLInputElement, text: string): void {
+  field.setRangeText(
+    text.replace(/\s*\n\s*/g, " "),
+    field.selectionStart ?? 0,
+    field.selectionEnd ?? 0,
+    "end",
+  );
+  field.dispatchEvent(new Event("input"));
 }
 
 /** Handles `dragover`, `dragleave` and `drop`. Returns whether files are still being dragged over the page. */

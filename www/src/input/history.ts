@@ -9,12 +9,13 @@ export class History<State extends object> {
 
   constructor(private readonly current: () => State) {}
 
-  /** Records the state before a change. Consecutive changes in one `run`, such as keystrokes in a field, are one step. */
-  record(run?: string): void {
+  /** Records the state before a change. Consecutive changes in one `run`, such as keystrokes in a field, are one step. Returns whether it starts one. */
+  record(run?: string): boolean {
     const { undo } = this.#states;
     const continues = run !== undefined && run === this.#run;
     this.#states = { undo: continues ? undo : [...undo, this.current()].slice(-MAX_STEPS), redo: [] };
     this.#run = run;
+    return !continues;
   }
 
   endRun(): void {

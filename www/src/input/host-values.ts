@@ -1,5 +1,7 @@
-// Reads the values that a host page gives the element, with the API's own checks and encoders. Objects become
-// text, so equal ones are one value, and the editors can show them.
+// The element's inputs: the values that the host page gives, and the reader's edits over them.
+//
+// A host's value is read with the API's own checks and encoders. Objects become text, so equal ones are one
+// value, and the editors can show them.
 
 import type { Diagnostic, SharedOptions } from "whyreplace";
 import { checkObject } from "#package/bridge/arguments.js";
@@ -9,7 +11,7 @@ import { type Check, checkFields } from "#package/bridge/option-checks.js";
 import { OPTIONS } from "#package/bridge/options.js";
 import { isSameData } from "#package/bridge/same-data.js";
 import { decodeText } from "#package/text/encoding.js";
-import { DEFAULT_INPUTS, type Inputs } from "../engine/inputs.js";
+import { DEFAULT_INPUTS, type Inputs, isDocumentName } from "../engine/inputs.js";
 import { FIELD_LIMIT, type Source } from "../engine/source.js";
 import { formatted } from "./paste.js";
 
@@ -46,53 +48,81 @@ const READERS: Record<InputName, Reader> = {
 
 export const INPUT_NAMES = Object.keys(READERS) as InputName[];
 
-export class InputValues {
+/** A host's value. If it was refused, `value` is the default. */
+interface Given {
   /** A side that is null is a resource that does not exist. */
-  readonly #values: Partial<Record<InputName, unknown>> = { ...DEFAULT_INPUTS };
-  readonly #errors = new Map<InputName, string>();
-  readonly #warnings = new Map<InputName, Diagnostic[]>();
+  value: unknown;
+  error?: string;
+  /** About objects whose JSON may lack some of their state. */
+  warnings?: Diagnostic[];
+}
+
+export class InputValues {
+  readonly #given = Object.fromEntries(
+    INPUT_NAMES.map((name) => [name, readGiven(name, undefined)]),
+  ) as Record<InputName, Given>;
+  /** Only the values that differ from the host's. */
+  readonly edits = new Map<InputName, unknown>();
 
   /** Why an input was refused. It does not depend on the order in which they were set. */
   get error(): string | undefined {
-    return INPUT_NAMES.map((name) => this.#errors.get(name)).find(Boolean);
+    return INPUT_NAMES.map((name) => this.#given[name].error).find(Boolean);
   }
 
-  /** About objects whose JSON may lack some of their state. */
   get warnings(): Diagnostic[] {
-    return INPUT_NAMES.flatMap((name) => this.#warnings.get(name) ?? []);
+    const unedited = INPUT_NAMES.filter((name) => !this.edits.has(name));
+    return unedited.flatMap((name) => this.#given[name].warnings ?? []);
   }
 
   get(name: InputName): unknown {
-    const values = this.#values;
-    if (values[name] !== null) return values[name];
+    return this.edits.has(name) ? this.edits.get(name) : this.#hostValue(name);
+  }
+
+  /** Stores the reader's value, which is already valid. */
+  edit(name: InputName, value: unknown): void {
+    if (areEqual(this.#hostValue(name), value)) this.edits.delete(name);
+    else this.edits.set(name, value);
+  }
+
+  /**
+   * Stores the host's value, and returns whether it is a new one. A new document discards all edits, because
+   * they belong to the previous example. A new setting discards only its own.
+   */
+  give(name: InputName, value: unknown): boolean {
+    const [previous, given] = [this.#given[name], readGiven(name, value)];
+    if (previous.error === given.error && areEqual(previous.value, given.value)) {
+      this.#given[name] = { ...given, value: previous.value };
+      return false;
+    }
+
+    this.#given[name] = given;
+    if (isDocumentName(name)) this.edits.clear();
+    else this.edits.delete(name);
+    return true;
+  }
+
+  #hostValue(name: InputName): unknown {
+    const { value } = this.#given[name];
+    if (value !== null) return value;
 
     // If neither side exists, there is nothing to compare.
-    return values.old === values.new ? "" : "null";
+    return this.#given.old.value === this.#given.new.value ? "" : "null";
   }
+}
 
-  /** Stores a value that is already valid, such as the reader's edit. */
-  set(name: InputName, value: unknown): void {
-    this.#values[name] = value;
-    this.#errors.delete(name);
-    this.#warnings.delete(name);
-  }
+/** Frameworks assign one of these to an input that they leave out. */
+export const isOmitted = (value: unknown): boolean => value === undefined || value === null || value === "";
 
-  /** Stores a host's value. If it equals the current one, that keeps its identity, so nothing is analyzed again. */
-  read(name: InputName, given: unknown): void {
-    const current = this.#values[name];
-    this.set(name, Reflect.get(DEFAULT_INPUTS, name));
-    if (given === null && (name === "old" || name === "new")) this.#values[name] = null;
-    // Frameworks assign one of these to an input that they leave out.
-    if (given === undefined || given === null || given === "") return;
+function readGiven(name: InputName, given: unknown): Given {
+  const value = Reflect.get(DEFAULT_INPUTS, name);
+  if (given === null && (name === "old" || name === "new")) return { value: null };
+  if (isOmitted(given)) return { value };
 
-    try {
-      const live = liveValues();
-      const value = READERS[name](given, name, live);
-      this.#values[name] = areEqual(current, value) ? current : value;
-      this.#warnings.set(name, live.warnings);
-    } catch (error) {
-      this.#errors.set(name, error instanceof Error ? error.message : String(error));
-    }
+  try {
+    const live = liveValues();
+    return { value: READERS[name](given, name, live), warnings: live.warnings };
+  } catch (error) {
+    return { value, error: error instanceof Error ? error.message : String(error) };
   }
 }
 
@@ -147,7 +177,7 @@ const sourceOf = (document: EncodedDocument): Source =>
 function areEqual(one: unknown, other: unknown): boolean {
   if (one instanceof GivenBytes && other instanceof GivenBytes)
     return one.size === other.size && one.content.every((byte, index) => byte === other.content[index]);
-  return typeof one === "object" && isSameData(one, other);
+  return one === other || (typeof one === "object" && isSameData(one, other));
 }
 
 /** Unlike `instanceof`, the tag also recognizes a file from another frame. */

@@ -1,41 +1,59 @@
 // Reads the inputs that an element's markup states. A slot outranks an attribute, and either outranks a code block.
 
 import { DOCUMENTS } from "../engine/inputs.js";
-import { blocksIn, inputsOfBlocks, textOfBlock, withoutIndentation } from "./code-block.js";
+import { type BlockInputs, blocksIn, inputsOfBlocks, textOfBlock, withoutIndentation } from "./code-block.js";
+import { type InputName, isOmitted } from "./host-values.js";
 
-export const SLOTS = [...DOCUMENTS, "rules", "precomputed"] as const;
+const SLOTS = [...DOCUMENTS, "rules"] as const;
 
-export type SlotName = (typeof SLOTS)[number];
+/** The input that each attribute sets. */
+export const ATTRIBUTES: ReadonlyMap<string, InputName> = new Map([
+  ...([...SLOTS, "type", "dialect", "olds"] as const).map((name) => [name, name] as const),
+  ["old-is", "oldIs"],
+]);
+
+type Texts = Partial<Record<InputName, string>>;
 
 export interface Markup {
-  texts: Partial<Record<SlotName, string>>;
+  /** The slots and attributes. */
+  stated: Texts;
+  block: BlockInputs;
   hasUnreadBlock: boolean;
+  precomputed: string | undefined;
 }
 
-/** Which inputs a script had set when the element started. It takes those from no code block. */
-export interface Supplied {
-  documents: boolean;
-  rules: boolean;
-}
-
-export function readMarkup(host: Element, supplied: Supplied): Markup {
-  const stated: Markup["texts"] = {};
-  for (const name of SLOTS) {
-    const slot = host.querySelector(`:scope > [slot="${name}"]`);
-    const attribute = name === "precomputed" ? null : host.getAttribute(name);
-    if (slot !== null) stated[name] = withoutIndentation(slot.textContent ?? "");
-    else if (attribute) stated[name] = attribute;
+export function readMarkup(host: Element): Markup {
+  const stated: Texts = {};
+  for (const [attribute, name] of ATTRIBUTES) {
+    const slot = SLOTS.some((each) => each === name) ? slotText(host, name) : undefined;
+    const text = slot ?? (host.getAttribute(attribute) || undefined);
+    if (text !== undefined) stated[name] = text;
   }
 
-  const hasDocuments = supplied.documents || DOCUMENTS.some((name) => name in stated);
-  const blocks = hasDocuments ? [] : blocksIn(host);
+  const blocks = blocksIn(host);
   const inputs = inputsOfBlocks(blocks.map(textOfBlock));
-  const ofBlock = Object.entries(inputs ?? {})
-    .filter(([name]) => name !== "rules" || !supplied.rules)
-    .map(([name, text]) => [name, withoutIndentation(text)]);
-
+  const block = Object.entries(inputs ?? {}).map(([name, text]) => [name, withoutIndentation(text)]);
   return {
-    texts: { ...Object.fromEntries(ofBlock), ...stated },
+    stated,
+    block: Object.fromEntries(block),
     hasUnreadBlock: blocks.length > 0 && inputs === undefined,
+    precomputed: slotText(host, "precomputed"),
   };
+}
+
+/**
+ * The texts that apply beneath a script's properties. The block gives nothing if it is another example: if the
+ * host gives another kind of document, or the slots and attributes restate all of its documents.
+ */
+export function textsOf({ stated, block }: Markup, properties?: ReadonlyMap<InputName, unknown>): Texts {
+  const isGiven = (name: InputName) =>
+    !isOmitted(properties?.has(name) ? properties.get(name) : stated[name]);
+  const hasOtherKind = DOCUMENTS.some((name) => !(name in block) && isGiven(name));
+  const isRestated = DOCUMENTS.every((name) => !(name in block) || name in stated);
+  return hasOtherKind || isRestated ? stated : { ...block, ...stated };
+}
+
+function slotText(host: Element, name: string): string | undefined {
+  const slot = host.querySelector(`:scope > [slot="${name}"]`);
+  return slot === null ? undefined : withoutIndentation(slot.textContent ?? "");
 }

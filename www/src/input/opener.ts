@@ -8,8 +8,17 @@ import { SIDES, type Side } from "../report/types.js";
 import type { Context } from "../ui/context.js";
 import { INPUT_NAME } from "../ui/diagnostics.js";
 import { oldThenNew, sideNamed } from "./file-names.js";
-import { isDocument, isInsertion, isRevisionOf, replacesField } from "./paste.js";
+import {
+  isComplete,
+  isDocument,
+  isFurtherDocument,
+  isInsertion,
+  isRevisionOf,
+  replacesField,
+} from "./paste.js";
 import { inputsOfExample, inputsOfSides } from "./pasted-sides.js";
+
+const HTML_REPORT = "This is an HTML page. To read a report from --html, open its file in a browser.";
 
 /** The owner of the inputs and their history. */
 interface Target {
@@ -22,6 +31,7 @@ interface Target {
   record(): void;
   set(inputs: Partial<Inputs>): void;
   setPlan(plan: Source): void;
+  onPlanOpened(plan: Source): void;
 }
 
 export class Opener {
@@ -44,9 +54,14 @@ export class Opener {
     const leavesExample = target.hasExample() && !isRevisionOf(field.value, text);
     const previous = leavesExample ? "" : host[side];
 
-    const areBothWhole = field.value === this.#lastPaste || (isDocument(field.value) && isDocument(text));
+    const areBothWhole =
+      field.value === this.#lastPaste ||
+      (isDocument(field.value) && isComplete(field.value) && isDocument(text));
+    // If the field starts with `---` too, each is a whole output of one tool, such as Helm.
+    const extendsStream = isFurtherDocument(field, text) && !field.value.startsWith("---");
     const isSecond =
       areBothWhole &&
+      !extendsStream &&
       field.selectionStart === field.value.length &&
       isEmpty(host[side === "old" ? "new" : "old"]);
     this.#lastPaste = text.replaceAll("\r\n", "\n");
@@ -66,6 +81,7 @@ export class Opener {
       const kind = await this.#classify(text);
       if (kind === "plan") {
         target.setPlan(text);
+        target.onPlanOpened(text);
         target.set({ [side]: previous });
       } else if (kind === "diff") this.#setDiff(text);
       else if (isWhole && typeof kind === "object") this.#setSides(kind);
@@ -80,6 +96,9 @@ export class Opener {
   /** Opens a plan, one of two documents, or an input that holds both. */
   open(source: Source, side?: Side): void {
     this.#track(async () => {
+      if (source instanceof File && /\.html?$/i.test(source.name))
+        return this.context.announcer.toast(HTML_REPORT);
+
       const kind = await this.#classify(source);
       if (kind === "plan") this.#openPlan(source);
       else if (kind === "document") await this.#openDocument(source, side);
@@ -91,6 +110,14 @@ export class Opener {
         this.#openPlan("");
         this.#setSides(kind);
       }
+    });
+  }
+
+  /** Opens text that was pasted into another field, if it is a plan. */
+  openIfPlan(text: string, otherwise: () => void): void {
+    this.#track(async () => {
+      if ((await this.#classify(text)) === "plan") this.#openPlan(text);
+      else otherwise();
     });
   }
 
@@ -135,6 +162,7 @@ export class Opener {
   #openPlan(plan: Source): void {
     this.target.record();
     this.target.setPlan(plan);
+    if (!isEmpty(plan)) this.target.onPlanOpened(plan);
   }
 
   async #openPair(files: readonly File[]): Promise<void> {

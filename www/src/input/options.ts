@@ -2,10 +2,11 @@
 
 import { html } from "lit";
 import type { SharedOptions } from "whyreplace";
-import type { LoadedRuleFile } from "../engine/rule-file.js";
+import type { LoadedRuleFile, OverriddenRule } from "../engine/rule-file.js";
+import { PAGE_SIZE } from "../report/types.js";
 import { INPUT_NAME, note } from "../ui/diagnostics.js";
 import { button, checkbox, filePicker, inputValue, region, select } from "../ui/fields.js";
-import { count, omitted, showIf, type View } from "../ui/text.js";
+import { code, count, omitted, showIf, type View } from "../ui/text.js";
 import type { InputController } from "./controller.js";
 import { textField } from "./field.js";
 
@@ -36,7 +37,7 @@ export function optionsView(input: InputController): View {
   const settings = pairSettings(input);
 
   const files = html`${filePicker("rule-files", "Rules", "Load rule files…", (files) => rules.loadFiles(files))}
-    <div role="status"><ul class="loaded">${rules.files.map(fileView)}</ul></div>`;
+    <div role="status"><ul class="loaded">${rules.files.map(fileView)}</ul> ${overriddenView(rules.overridden)}</div>`;
   const toInputs = (rules: string) => ({ rules });
   const field = textField(input, "rules", { text: host.rules, placeholder: "{}", toInputs });
 
@@ -91,6 +92,15 @@ function pairSettings(input: InputController): View {
     ${setting("oldIs", "Old is", oldIs)} ${setting("dialect", "Dialect", dialect)}
     ${setting("ignored", "Ignored changes", ignored, "The paths in the resource's ignoreChanges option, separated by commas.")}
   </div>`;
+}
+
+function overriddenView(rules: readonly OverriddenRule[]): View {
+  const line = ({ type, path, replaced }: OverriddenRule) =>
+    html`<p>Replaced your ${code(replaced.join(", "))} for ${code(path)}${showIf(type !== "*", [" of ", code(type)])}.</p>`;
+  return showIf(
+    rules.length > 0,
+    html`<div class="overridden callout change">${rules.slice(0, PAGE_SIZE).map(line)} ${omitted(rules.length - PAGE_SIZE, "rule")}</div>`,
+  );
 }
 
 function fileView({ name, diagnostics, loaded }: LoadedRuleFile): View {

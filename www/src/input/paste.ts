@@ -2,9 +2,15 @@
 
 import { parseJson } from "#package/view/values/json-format.js";
 import type { TextField } from "../editor/types.js";
+import { NO_RULES } from "../engine/inputs.js";
 import { FIELD_LIMIT } from "../engine/source.js";
 
 const MAX_INDENT = 40;
+
+/** A string, a comment, a bracket or a separator of JSON, or a run of other characters. */
+const TOKEN = /"(?:[^"\\\n]|\\.)*"|'[^'\n]*'|\/\/.*|\/\*[\s\S]*?\*\/|(?<!\S)#.*|[{}[\],:]|[^\s{}[\],:"']+/g;
+/** Unlike `--- a/file`, which starts a diff. */
+const YAML_START = /^\s*---[ \t]*(?:#.*)?\r?\n/;
 
 export const isJson = (text: string): boolean => parseJson(text) !== undefined;
 
@@ -12,18 +18,66 @@ export const isJson = (text: string): boolean => parseJson(text) !== undefined;
 export const isDocument = (text: string): boolean =>
   text.length <= FIELD_LIMIT && /^(?:\{.*\}|\[.*\]|```.*```|---\s.*)$/s.test(text.trim());
 
-const unselected = ({ value, selectionStart, selectionEnd }: TextField): string =>
-  value.slice(0, selectionStart) + value.slice(selectionEnd);
+const around = ({ value, selectionStart, selectionEnd }: TextField): [before: string, after: string] => [
+  value.slice(0, selectionStart),
+  value.slice(selectionEnd),
+];
 
-/** Whether pasted text becomes a value inside the field's document. */
-export function isInsertion({ value, selectionStart, selectionEnd }: TextField, text: string): boolean {
-  const [before, after] = [value.slice(0, selectionStart), value.slice(selectionEnd)];
-  if ((before + after).trim() === "") return false;
-  return isJson(before + text + after) || (!isJson(value) && /[:[-]$/.test(before.trimEnd()));
+export const isAllSelected = (field: TextField): boolean => around(field).join("").trim() === "";
+
+const tokensOf = (text: string): string[] =>
+  (text.match(TOKEN) ?? []).filter((token) => !/^(?:\/\/|\/\*|#)/.test(token));
+
+const isBracketed = (text: string): boolean => /^[[{]$/.test(tokensOf(text)[0] ?? "");
+
+/** The brackets that are still open after these tokens, outermost first. */
+function openBrackets(tokens: readonly string[]): string[] {
+  const open: string[] = [];
+  for (const token of tokens) {
+    if (token === "{" || token === "[") open.push(token);
+    if (token === (open.at(-1) === "{" ? "}" : "]")) open.pop();
+  }
+  return open;
 }
 
-export const replacesField = (field: TextField, text: string): boolean =>
-  unselected(field).trim() === "" || (isDocument(text) && !isInsertion(field, text));
+/** Whether text closes all that it opens. YAML has no end, so any mapping is complete. */
+export function isComplete(text: string): boolean {
+  const tokens = tokensOf(text);
+  const endsWell = isBracketed(text) ? /^[}\]]$/.test(tokens.at(-1) ?? "") : tokens.includes(":");
+  return endsWell && openBrackets(tokens).length === 0;
+}
+
+/** Whether pasted text certainly becomes a value inside the field's document. */
+export function isInsertion(field: TextField, text: string): boolean {
+  if (isAllSelected(field)) return false;
+
+  const [before, after] = around(field);
+  return isJson(before + text + after) || (!isJson(field.value) && /[:[-]$/.test(before.trimEnd()));
+}
+
+/** Whether a value can start at the cursor, even if the document then still lacks a comma. */
+function isAtValue(field: TextField): boolean {
+  const [before] = around(field);
+  const tokens = tokensOf(before);
+  const startsIndentedYaml = !isBracketed(field.value) && /\n[ \t]+$/.test(before);
+  return tokens.at(-1) === ":" || openBrackets(tokens).at(-1) === "[" || startsIndentedYaml;
+}
+
+/** Whether pasted text follows a YAML document in the field, or precedes one. */
+export function isFurtherDocument(field: TextField, text: string): boolean {
+  const [before, after] = around(field);
+  const isBetweenDocuments = after.trim() === "" || YAML_START.test(after) || before === "";
+  return YAML_START.test(text) && isBetweenDocuments;
+}
+
+/** Whether a paste takes the place of all of the field's text, although it is at the cursor. */
+export function replacesField(field: TextField, text: string): boolean {
+  if (isAllSelected(field)) return true;
+  if (field.value.trim() === NO_RULES && isDocument(text)) return true;
+
+  const areBothComplete = isComplete(field.value) && isDocument(text) && isComplete(text);
+  return areBothComplete && !isInsertion(field, text) && !isAtValue(field) && !isFurtherDocument(field, text);
+}
 
 export const isMinified = (text: string): boolean => /^[[{].{80,}$/.test(text.trim()) && isJson(text);
 

@@ -36,6 +36,11 @@ export class Tabs {
     return !documents.every(isEmpty) || inactive.report !== undefined;
   }
 
+  /** Whether the user has left a plan or a report in the other tab, or is about to paste a plan. */
+  get isUsed(): boolean {
+    return this.isEmptyPlanChosen || !isEmpty(this.inactive.plan) || this.inactive.report !== undefined;
+  }
+
   /** Shows a plan, or the other tab if it is empty. */
   switchTo(plan: Source): void {
     const { host } = this;

@@ -35,8 +35,8 @@ interface Owner {
 
 export class Undo {
   readonly history = new History(() => this.#snapshot());
-  /** The input that a script has set, once the user has changed it. */
-  original: Snapshot | undefined;
+  /** Says what the last step has discarded, if the user may not have meant to. */
+  lossNotice: string | undefined;
 
   /** A scope is restored with its snapshot, but a change to it is no undo step. */
   readonly #scopes = new WeakMap<Snapshot, SettingsScope>();
@@ -45,13 +45,13 @@ export class Undo {
 
   /** Starts an undo step. Consecutive changes in one `run` are one step. */
   record(run?: string): void {
-    this.original ??= this.#snapshot();
-    this.history.record(run);
+    const startsStep = this.history.record(run);
+    if (startsStep) this.lossNotice = undefined;
   }
 
   clear(): void {
-    this.original = undefined;
     this.history.clear();
+    this.lossNotice = undefined;
   }
 
   can(direction: Direction): boolean {
@@ -70,7 +70,8 @@ export class Undo {
     const snapshot = this.can(direction) && this.history.step(direction);
     if (!snapshot) return;
 
-    this.restore(snapshot);
+    this.#restore(snapshot);
+    this.lossNotice = undefined;
     context.announcer.announce(direction === "undo" ? "Undone" : "Redone");
   }
 
@@ -93,16 +94,15 @@ export class Undo {
     return snapshot;
   }
 
-  restore(snapshot: Snapshot): void {
+  #restore(snapshot: Snapshot): void {
     const { example, inactiveTab, isEmptyPlanChosen, tried, ...inputs } = snapshot;
     const { input } = this;
-    const { host, analysis, navigation } = input.context;
+    const { host, navigation } = input.context;
 
     const isOtherResult = inputs.plan !== host.plan || inputs.report !== host.report;
-    analysis.isRestored ||= isOtherResult;
     if (isOtherResult) input.panels.clearResult();
     else if (inputs.rules !== host.rules) input.rules.expectEffect();
-    // The focused control may go away, as Reset does, so recover the focus afterward.
+    // The focused control may go away, so recover the focus afterward.
     if (navigation.focused !== null) void navigation.recover("[data-region]");
 
     input.set(inputs);

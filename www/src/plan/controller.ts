@@ -27,8 +27,6 @@ export class PlanController implements ReactiveController {
   readonly opened = new Map<number, OpenResource>();
   readonly loader: DocumentLoader;
   readonly bar: StickyBar;
-  /** Whether the reader has dismissed the comparison with the previous plan. */
-  hidesPrevious = false;
   /** The version of the input that is shown. */
   version = -1;
 
@@ -74,6 +72,11 @@ export class PlanController implements ReactiveController {
     const caption = `${number(length)} ${length === 1 ? "match" : "matches"}`;
     const mayGrow = this.matches !== undefined && (this.#isPartial || this.loader.document.next !== null);
     return mayGrow ? `${caption} so far` : caption;
+  }
+
+  /** Whether the search has matches, but the filter hides them all. */
+  get hidesAllMatches(): boolean {
+    return this.filter !== "changes" && Boolean(this.matches?.size) && this.#visibleEntries().length === 0;
   }
 
   /** The open row that has the focus. */
@@ -165,11 +168,6 @@ export class PlanController implements ReactiveController {
     await this.context.navigation.toResource(first.id);
   }
 
-  dismissPrevious(): void {
-    this.hidesPrevious = true;
-    void this.context.navigation.to(".plan-summary");
-  }
-
   async goToAddress(address: string): Promise<void> {
     const id = await this.context.analysis.query("locate", address, this.filter).catch(() => undefined);
     if (id === undefined) this.context.announcer.toast("The plan has no change at that address.");
@@ -190,7 +188,6 @@ export class PlanController implements ReactiveController {
 
   #start({ firstBatch }: PlanResult, version: number): void {
     this.version = version;
-    this.hidesPrevious = false;
     this.#clearFilters();
     this.loader.start(firstBatch);
   }

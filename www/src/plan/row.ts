@@ -10,7 +10,17 @@ import { capitalize } from "#package/text/strings.js";
 import { dataLossCaption } from "#package/view/captions.js";
 import type { RowView } from "#package/view/document/types.js";
 import type { View } from "../ui/text.js";
-import { breakableAtDots, code, compact, count, paragraph, richText, showIf, userText } from "../ui/text.js";
+import {
+  breakableAtDots,
+  code,
+  compact,
+  count,
+  number,
+  paragraph,
+  richText,
+  showIf,
+  userText,
+} from "../ui/text.js";
 import { TONE } from "../ui/tone.js";
 import type { PlanController } from "./controller.js";
 import { detailView } from "./detail.js";
@@ -37,7 +47,8 @@ export function resourceView(plan: PlanController, row: RowView): View {
 /** One row for resources with equal changes and risks. Each of their names opens a row of its own. */
 export function foldView(plan: PlanController, rows: NonEmpty<RowView>): View {
   const [first] = rows;
-  const match = rows.find(({ id }) => plan.isVisible(id));
+  const visible = rows.filter(({ id }) => plan.isVisible(id));
+  const [match] = visible;
 
   const member = (row: RowView) => html`<li ?hidden=${!plan.isVisible(row.id)}>${memberView(plan, row)}</li>`;
   const members = chunksOf(rows, MEMBERS_PER_LIST).map((chunk) =>
@@ -48,12 +59,15 @@ export function foldView(plan: PlanController, rows: NonEmpty<RowView>): View {
   );
 
   return html`<div class="fold" data-action=${first.action} data-loss=${lossOf(first)} ?hidden=${match === undefined}>
-      ${guard([first, rows.length], () => rowContent(first, html`<b>${count(rows.length, "resource")}</b>`))}
+      ${guard([first, rows.length, visible.length], () => rowContent(first, memberCount(visible.length, rows.length)))}
       <div class="members" ?data-scrolls=${rows.length > MAX_UNSCROLLED_MEMBERS}>${members}</div>
     </div>
     ${match && matchView(plan, match)}
     ${openMembers(plan, rows)}`;
 }
+
+export const memberCount = (visible: number, total: number): View =>
+  html`<b>${showIf(visible < total, `${number(visible)} of `)}${count(total, "resource")}</b>`;
 
 /** The name of a resource that shares a row. A `prefix` that the row states takes no space, but can be found and copied. */
 export function memberView(plan: PlanController, row: RowView, prefix = ""): View {

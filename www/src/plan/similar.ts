@@ -8,10 +8,10 @@ import type { RowView } from "#package/view/document/types.js";
 import type { AttributeView } from "#package/view/types.js";
 import { valueText } from "../table/value.js";
 import type { View } from "../ui/text.js";
-import { breakableAtDots, count, showIf, userText } from "../ui/text.js";
+import { breakableAtDots, showIf, userText } from "../ui/text.js";
 import type { PlanController } from "./controller.js";
 import { changedLines } from "./lines.js";
-import { addressText, memberView, openMembers, rowContent } from "./row.js";
+import { addressText, memberCount, memberView, openMembers, rowContent } from "./row.js";
 
 export function similarView(plan: PlanController, rows: NonEmpty<RowView>): View {
   const [first] = rows;
@@ -25,7 +25,8 @@ export function similarView(plan: PlanController, rows: NonEmpty<RowView>): View
 
 function contentView(plan: PlanController, first: RowView, similar: SimilarRows): View {
   const { prefix, shared, members, columns } = similar;
-  const name = html`<b>${count(members.length, "resource")}</b> ${showIf(prefix !== "", html`<code dir="auto">${addressText(prefix)}*</code>`)}
+  const visible = members.filter(({ row }) => plan.isVisible(row.id));
+  const name = html`${memberCount(visible.length, members.length)} ${showIf(prefix !== "", html`<code dir="auto">${addressText(prefix)}*</code>`)}
     ${first.type && html`<p class="note identity" dir="auto">${userText(first.type)}</p>`}`;
   const headings = (columns ?? ["Other values"]).map(
     (path) => html`<th scope="col">${breakableAtDots(path)}</th>`,

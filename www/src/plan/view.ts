@@ -46,8 +46,17 @@ export function planView(plan: PlanController, result: Result & { plan: PlanResu
     <div id="list" class="plan" part="list" role="group" aria-label="Resources" aria-busy=${next !== null} data-region tabindex="-1"
       ?data-filtered=${plan.isFiltered} ?data-long=${isLong} @focusin=${plan.bar.uncover}>
       ${keyed(plan.version, stacksView(plan, overview))}
+      ${showIf(plan.hidesAllMatches, hiddenMatchesView(plan))}
       ${showIf(next !== null, html`<p class="note">Loading more changes…</p>`)}
     </div>`;
+}
+
+function hiddenMatchesView(plan: PlanController): View {
+  const showAll = () => {
+    plan.setFilter("changes");
+    void plan.context.navigation.to("#list");
+  };
+  return html`<p class="note">The filter hides all matches. ${button("Show them", showAll, "link")}</p>`;
 }
 
 function summaryView(plan: PlanController, result: Result & { plan: PlanResult }): View {
@@ -71,7 +80,7 @@ function summaryView(plan: PlanController, result: Result & { plan: PlanResult }
     ${showIf(hasRisk || causes !== "", totals)}
     ${otherRisksView(plan, riskList)}
     ${tablesLink(plan)}
-    ${previous && !plan.hidesPrevious ? previousPlanView(plan, previous) : null}`;
+    ${previous && previousPlanView(previous)}`;
 }
 
 /** Below a headline that only names the action, states the risk that would otherwise be the headline. */
@@ -89,18 +98,12 @@ function tablesLink({ loader, context }: PlanController): View {
   return showIf(hasTables, html`<p class="tables-link">${link}</p>`);
 }
 
-function previousPlanView(
-  plan: PlanController,
-  { summary, lines }: NonNullable<Result["sincePrevious"]>,
-): View {
-  return html`<div class="previous-plan">
-    <details>
-      <summary><b>${summary.subject} since the previous plan:</b> ${summary.headline}</summary>
-      ${lines.items.map((line) => paragraph("", line))} ${omitted(lines.omitted, "resource")}
-      ${summary.alerts.filter(({ kind }) => kind === "obstacle" || kind === "incomplete").map(alertView)}
-    </details>
-    ${button("Dismiss", () => plan.dismissPrevious(), "link")}
-  </div>`;
+function previousPlanView({ summary, lines }: NonNullable<Result["sincePrevious"]>): View {
+  return html`<details class="previous-plan" open>
+    <summary><b>${summary.subject} since the previous plan:</b> ${summary.headline}</summary>
+    ${lines.items.map((line) => paragraph("", line))} ${omitted(lines.omitted, "resource")}
+    ${summary.alerts.filter(({ kind }) => kind === "obstacle" || kind === "incomplete").map(alertView)}
+  </details>`;
 }
 
 function alertView({ kind, level, text, details }: PlanAlert): View {

@@ -11,7 +11,9 @@ type Host = LitElement &
   Pick<WhyReplaceElement, "readonly" | "compact" | "shareBase"> & {
     ownsPage: boolean;
     linksByFragment: boolean;
+    edits: ReadonlyMap<string, unknown>;
     editInputs(inputs: Partial<Inputs>): void;
+    discardEdits(): void;
   };
 
 /** The element and the services that all features use. */
