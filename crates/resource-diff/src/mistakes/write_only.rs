@@ -23,10 +23,10 @@ pub fn added_write_only(sites: &DecidedSites) -> Option<Problem> {
     })
 }
 
-/// Describes the first such difference, unless another one replaces the resource anyway.
+/// Describes the first such difference, unless another one definitely replaces the resource.
 pub fn find_added_write_only<T>(sites: &DecidedSites, describe: impl FnOnce(&SiteContext) -> T) -> Option<T> {
-    let is_replaced = sites.decisions.iter().any(|decision| decision.forces_replace());
-    if sites.differences.old_role() != OldRole::Inputs || is_replaced {
+    let has = |test: fn(SiteDecision) -> bool| sites.decisions.iter().copied().any(test);
+    if sites.differences.old_role() != OldRole::Inputs || has(SiteDecision::definitely_forces_replace) {
         return None;
     }
 
@@ -41,7 +41,13 @@ pub fn find_added_write_only<T>(sites: &DecidedSites, describe: impl FnOnce(&Sit
     let mut complete = DecidedSites::new(differences, sites.old_is, None);
     complete.decide(&found);
 
-    let mut forcing = complete.contexts(SiteDecision::forces_replace);
+    // If an unknown value may replace the resource already, only a definite replacement changes the decision.
+    let is_forcing = if has(SiteDecision::forces_replace) {
+        SiteDecision::definitely_forces_replace
+    } else {
+        SiteDecision::forces_replace
+    };
+    let mut forcing = complete.contexts(is_forcing);
     let (_, context) = forcing.find(|(_, context)| properties.contains(&context.property()))?;
     Some(describe(&context))
 }

@@ -2,7 +2,7 @@
 
 use super::comparison::decide_again;
 use super::error::{DiffError, DiffInput};
-use super::pairings::guessed_pairing;
+use super::pairings::{forcing_test, guessed_pairing};
 use super::rule_set::EntryRules;
 use crate::compare::OldRole;
 use crate::decide::{DecidedSites, SiteContext, SiteDecision};
@@ -26,8 +26,9 @@ pub fn rule_mistake(sites: &DecidedSites, rules: &EntryRules) -> Option<Problem>
 
 /// Refuses a decision between an update and a replacement that the documents cannot support.
 pub fn check_guesses(sites: &DecidedSites) -> Result<(), DiffError> {
-    if !forces_replace(sites) {
-        return check_write_only(sites);
+    check_write_only(sites)?;
+    if !sites.decisions.iter().any(|decision| decision.forces_replace()) {
+        return Ok(());
     }
     if sites.old_is == OldIs::State {
         check_drift(sites)?;
@@ -38,10 +39,6 @@ pub fn check_guesses(sites: &DecidedSites) -> Result<(), DiffError> {
     let reason = "would force replacement only because the elements of its list are paired by position; use `keyed` \
                   with keys that both sides spell alike";
     Err(error_at(&context, "pairing-ambiguous", reason))
-}
-
-fn forces_replace(sites: &DecidedSites) -> bool {
-    sites.decisions.iter().any(|decision| decision.forces_replace())
 }
 
 fn decide_as(sites: &DecidedSites, role: OldRole) -> DecidedSites {
@@ -76,9 +73,10 @@ fn check_nested_defaults(sites: &DecidedSites) -> Result<(), DiffError> {
             && context.differences.paths.ends_with_key(context.site.path);
         is_removed_key || !context.differences.is_plain(context.site)
     };
-    let mut forcing = sites.contexts(SiteDecision::forces_replace);
+    let is_forcing = forcing_test(sites);
+    let mut forcing = sites.contexts(is_forcing);
     let Some((_, context)) = forcing.find(|(_, context)| is_only_in_state(context)) else { return Ok(()) };
-    if forces_replace(&decide_as(sites, OldRole::StateWithDefaults)) {
+    if decide_as(sites, OldRole::StateWithDefaults).decisions.into_iter().any(is_forcing) {
         return Ok(());
     }
 

@@ -128,3 +128,18 @@ fn an_unknown_value_does_not_make_a_pairing_certain() {
         {"a": [{"kind": 1}], "name": 1}, {"a": [{"kind": 1}], "name": UNKNOWN} => NoOpOrReplace;
     }
 }
+
+#[test]
+fn an_unknown_value_does_not_settle_whether_a_difference_is_an_edit() {
+    table! {
+        rules {"tags": "immutable", "zone": "immutable"} for State
+        {"tags": {"tier": 1}, "zone": 1}, {"tags": {}, "zone": UNKNOWN}          => Refused("default-or-edit");
+        {"tags": {"tier": 1}, "zone": 1}, {"tags": {}, "zone": 2}                => Replace;
+        {"tags": {"tier": 1}, "zone": 1}, {"tags": {"tier": 2}, "zone": UNKNOWN} => Replace;
+        {"tags": {"tier": 1}, "zone": 1}, {"tags": {"tier": 1}, "zone": UNKNOWN} => NoOpOrReplace;
+
+        rules {"seed": ["write-only", "immutable"], "password": "write-only", "zone": "immutable"}
+        {"zone": 1}, {"zone": UNKNOWN, "seed": 1}     => Refused("write-only-added");
+        {"zone": 1}, {"zone": UNKNOWN, "password": 1} => UpdateOrReplace;
+    }
+}
