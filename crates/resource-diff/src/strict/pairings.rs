@@ -19,31 +19,23 @@ use json_diff::sort::Order;
 /// The most elements for which all pairs are tried. Above it, one better partner is evidence enough.
 const MAX_ELEMENTS: usize = 1000;
 
-type ForcingTest = fn(SiteDecision) -> bool;
-
 /// If other pairings would avoid every forcing difference, returns the first of those differences.
 pub fn guessed_pairing(sites: &DecidedSites) -> Option<SiteContext<'_>> {
     let mut cleared = None;
-    let is_forcing = forcing_test(sites);
-    let mut forcing = sites.contexts(is_forcing).map(|(_, context)| context).peekable();
+    let mut forcing = sites.contexts(forcing_test(sites)).map(|(_, context)| context).peekable();
     let first = *forcing.peek()?;
-    forcing.all(|context| is_avoidable(sites, is_forcing, &context, &mut cleared)).then_some(first)
+    forcing.all(|context| is_avoidable(sites, &context, &mut cleared)).then_some(first)
 }
 
 /// Selects the differences that a replacement rests on. If it is definite, an unknown value is not among them,
 /// because it may turn out unchanged.
-pub fn forcing_test(sites: &DecidedSites) -> ForcingTest {
+pub fn forcing_test(sites: &DecidedSites) -> fn(SiteDecision) -> bool {
     let is_definite = sites.decisions.iter().any(|decision| decision.definitely_forces_replace());
     if is_definite { SiteDecision::definitely_forces_replace } else { SiteDecision::forces_replace }
 }
 
 /// `cleared` is the last list that was found to have a pairing without a replacement.
-fn is_avoidable(
-    sites: &DecidedSites,
-    is_forcing: ForcingTest,
-    forcing: &SiteContext,
-    cleared: &mut Option<PathId>,
-) -> bool {
+fn is_avoidable(sites: &DecidedSites, forcing: &SiteContext, cleared: &mut Option<PathId>) -> bool {
     let differences = forcing.differences;
     let mut element = forcing.site.path;
     while element != PathId::ROOT {
@@ -51,8 +43,7 @@ fn is_avoidable(
         if *cleared == Some(list) {
             return true;
         }
-        if may_be_mispaired(differences, list) && has_better_pairing(sites, is_forcing, differences, element)
-        {
+        if may_be_mispaired(differences, list) && has_better_pairing(sites, differences, element) {
             *cleared = Some(list);
             return true;
         }
@@ -62,9 +53,9 @@ fn is_avoidable(
     let is_avoidable_part = |content: &Differences| {
         let mut cleared = None;
         let parts = sites.decide_sites(content).into_iter().zip(&content.all);
-        parts.filter(|(decision, _)| is_forcing(*decision)).all(|(_, part)| {
-            is_avoidable(sites, is_forcing, &sites.context_in(content, part.site), &mut cleared)
-        })
+        parts
+            .filter(|(decision, _)| decision.forces_replace())
+            .all(|(_, part)| is_avoidable(sites, &sites.context_in(content, part.site), &mut cleared))
     };
     differences.inside_secret(forcing.site).is_some_and(|content| is_avoidable_part(&content))
 }
@@ -86,17 +77,12 @@ fn may_be_mispaired(differences: &Differences, list: PathId) -> bool {
 }
 
 /// Whether the differing elements beside `forcing` can be paired so that none forces replacement.
-fn has_better_pairing(
-    sites: &DecidedSites,
-    is_forcing: ForcingTest,
-    differences: &Differences,
-    forcing: PathId,
-) -> bool {
+fn has_better_pairing(sites: &DecidedSites, differences: &Differences, forcing: PathId) -> bool {
     let list = differences.paths.parent(forcing);
     let is_harmless = |old, new| {
         let element = PairedElement { values: NodePair { old, new }, index: 0, moved_from: None };
         let paired = differences.with_pairing(list, &[element]);
-        !sites.decide_sites(&paired).into_iter().any(is_forcing)
+        !sites.decide_sites(&paired).into_iter().any(SiteDecision::forces_replace)
     };
 
     // A missing partner stands for an addition or a removal.

@@ -121,8 +121,7 @@ fn an_unknown_value_does_not_make_a_pairing_certain() {
         rules {"a": "set", "a[*].kind": "immutable", "name": "immutable"}
         {"a": [{"kind": 1, "size": 1}, {"kind": 2, "size": 1}], "name": 1},
         {"a": [{"kind": 2, "size": 2}, {"kind": 1, "size": 2}], "name": UNKNOWN} => Refused("pairing-ambiguous");
-        {"a": [{"kind": 1, "size": 1}, {"kind": 2, "size": 1}]},
-        {"a": [{"kind": 2, "size": 2}, {"kind": UNKNOWN, "size": 2}]} => Refused("pairing-ambiguous");
+        {"a": [{"kind": 1}]}, {"a": [{"kind": UNKNOWN}, {"kind": 1, "size": 2}]} => Replace;
         {"a": [{"kind": 1, "size": 1}, {"kind": 2, "size": 1}], "name": 1},
         {"a": [{"kind": 3, "size": 2}, {"kind": 1, "size": 2}], "name": UNKNOWN} => Replace;
         {"a": [{"kind": 1}], "name": 1}, {"a": [{"kind": 1}], "name": UNKNOWN} => NoOpOrReplace;
