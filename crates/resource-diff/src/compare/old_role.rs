@@ -32,7 +32,8 @@ pub enum OldRole {
     Drifted,
     /// The same, but a key that only it has counts inside a document that a rule parses.
     Watched,
-    /// A response that must confirm an edit, so those keywords excuse no difference either.
+    /// A response, checked for whether an edit is already applied. `write-only`, `allow-extra`, `ignore-keys` and a
+    /// bare `backend-default` do not apply.
     Confirming {
         /// Whether `"3"` confirms `3`.
         converts_types: bool,

@@ -6,12 +6,13 @@
 //! new    {"name": "Jobs", "hours": 24, "fifo": false}
 //! live   {"name": "jobs", "hours": "48", "fifo": false}
 //!
-//! edits  fifo    cancelled: the service has that value
-//! gaps   hours   drift that an update repairs
-//!        name    drift that only a replacement could undo: listed
+//! edits       fifo    cancelled: the service has that value
+//! deviations  hours   drift that an update repairs
+//!             name    drift that only a replacement could undo: listed
 //! ```
 //!
-//! An *edit* is a difference between the last and the new inputs. A *gap* is one between a response and inputs.
+//! An *edit* is a difference between the last and the new inputs. A *deviation* is one between a response
+//! and inputs.
 
 use super::added_keys::{added_keys, without_indexes};
 use super::comparison::{decide_documents, properties};
@@ -86,15 +87,15 @@ impl LiveObject {
 
         let left_by_apply = self.left_by_apply(edits);
         let mut drift = LiveDrift::default();
-        for (decision, gap) in
-            gaps(edits, &self.now, Side::New, OldRole::Drifted).contexts(SiteDecision::is_real)
+        for (decision, deviation) in
+            deviations(edits, &self.now, Side::New, OldRole::Drifted).contexts(SiteDecision::is_real)
         {
-            if left_by_apply.binary_search(&identity(&gap)).is_ok() {
-                drift.rewritten.push(gap.path());
+            if left_by_apply.binary_search(&identity(&deviation)).is_ok() {
+                drift.rewritten.push(deviation.path());
             } else if decision.forces_replace() {
-                drift.unrepaired.push(gap.path());
+                drift.unrepaired.push(deviation.path());
             } else {
-                drift.repaired.push(repaired_path(&gap));
+                drift.repaired.push(repaired_path(&deviation));
             }
         }
 
@@ -111,13 +112,13 @@ impl LiveObject {
         drift
     }
 
-    /// The identities of the gaps that were there right after the last apply, sorted.
+    /// The identities of the deviations that were there right after the last apply, sorted.
     fn left_by_apply(&self, edits: &DecidedSites) -> Vec<Vec<u8>> {
         let Some(response) = &self.after_apply else { return Vec::new() };
 
-        let earlier = gaps(edits, response, Side::Old, OldRole::Drifted);
+        let earlier = deviations(edits, response, Side::Old, OldRole::Drifted);
         let mut identities: Vec<_> =
-            earlier.contexts(SiteDecision::is_real).map(|(_, gap)| identity(&gap)).collect();
+            earlier.contexts(SiteDecision::is_real).map(|(_, deviation)| identity(&deviation)).collect();
         identities.order();
         identities
     }
@@ -132,7 +133,12 @@ impl LiveObject {
     fn revised_decisions(&self, edits: &DecidedSites) -> Vec<(usize, SiteDecision)> {
         let unconfirmed = |converts_types| {
             LazyCell::new(move || {
-                Unconfirmed::new(&gaps(edits, &self.now, Side::New, OldRole::Confirming { converts_types }))
+                Unconfirmed::new(&deviations(
+                    edits,
+                    &self.now,
+                    Side::New,
+                    OldRole::Confirming { converts_types },
+                ))
             })
         };
         let (in_any_type, in_new_type) = (unconfirmed(true), unconfirmed(false));
@@ -153,23 +159,24 @@ impl LiveObject {
 }
 
 impl Unconfirmed {
-    fn new(gaps: &DecidedSites) -> Unconfirmed {
+    fn new(deviations: &DecidedSites) -> Unconfirmed {
         let [mut all, mut forcing, mut missing] = [const { Vec::new() }; 3];
-        for (decision, gap) in gaps.contexts(|_| true) {
+        for (decision, deviation) in deviations.contexts(|_| true) {
             // A value that the service lacks confirms nothing, even if a rule gives it a default.
-            let is_missing = is_empty(&gap, Side::Old);
+            let is_missing = is_empty(&deviation, Side::Old);
             let is_open = decision.has_effect() || is_missing;
             // An extra element shifts a list without keys. An extra key leaves the other keys as they are.
-            let is_by_position = matches!(gap.differences.paths.part(gap.site.path), PathPart::Index(_));
-            if !is_open || (gap.site.kind == ChangeKind::Delete && !is_by_position) {
+            let is_by_position =
+                matches!(deviation.differences.paths.part(deviation.site.path), PathPart::Index(_));
+            if !is_open || (deviation.site.kind == ChangeKind::Delete && !is_by_position) {
                 continue;
             }
 
-            let span = place(&gap);
+            let span = place(&deviation);
             all.push(span);
             if decision.forces_replace() {
                 forcing.push(span);
-            } else if is_missing || gap.site.kind == ChangeKind::Delete {
+            } else if is_missing || deviation.site.kind == ChangeKind::Delete {
                 missing.push(span);
             }
         }
@@ -198,15 +205,17 @@ impl Unconfirmed {
 }
 
 /// Compares a response with one side of the edits.
-fn gaps(edits: &DecidedSites, response: &Rc<Document>, inputs: Side, role: OldRole) -> DecidedSites {
+fn deviations(edits: &DecidedSites, response: &Rc<Document>, inputs: Side, role: OldRole) -> DecidedSites {
     let inputs = Rc::clone(edits.differences.pairs.pair(PairId::MAIN).side(inputs));
     decide_documents([Rc::clone(response), inputs], Rc::clone(edits.differences.rules()), OldIs::Inputs, role)
 }
 
 /// The inputs have no index for an element that only the service has, so its list stands for it.
-fn repaired_path(gap: &SiteContext) -> Path {
-    let mut path = gap.path();
-    if gap.site.kind == ChangeKind::Delete && !gap.differences.paths.ends_with_key(gap.site.path) {
+fn repaired_path(deviation: &SiteContext) -> Path {
+    let mut path = deviation.path();
+    if deviation.site.kind == ChangeKind::Delete
+        && !deviation.differences.paths.ends_with_key(deviation.site.path)
+    {
         path.0.pop();
     }
     path
@@ -238,12 +247,12 @@ fn is_empty(context: &SiteContext, side: Side) -> bool {
     context.differences.normal_value(context.site, side).is_some_and(|(value, _)| is_empty_value(&value))
 }
 
-/// The two values of a gap, and its path without indexes, since elements may move.
-fn identity(gap: &SiteContext) -> Vec<u8> {
-    let DocumentPair { old, new, .. } = gap.differences.pair_at(gap.site.path);
-    let mut identity = without_indexes(gap).to_string().into_bytes();
-    for (document, node) in [(old, gap.old), (new, gap.new)] {
-        let (rules, no_rules) = (gap.differences.rules(), RuleState::default());
+/// The two values of a deviation, and its path without indexes, since elements may move.
+fn identity(deviation: &SiteContext) -> Vec<u8> {
+    let DocumentPair { old, new, .. } = deviation.differences.pair_at(deviation.site.path);
+    let mut identity = without_indexes(deviation).to_string().into_bytes();
+    for (document, node) in [(old, deviation.old), (new, deviation.new)] {
+        let (rules, no_rules) = (deviation.differences.rules(), RuleState::default());
         let text = node.and_then(|node| canonical_text(rules, Dialect::Json, document, node, &no_rules));
         identity.push(0);
         identity.extend(text.unwrap_or_default());
