@@ -107,6 +107,17 @@ describe("the resource type", () => {
     ]);
   });
 
+  test("still replaces a set that only the user's rule makes equal, and the row undoes that rule", async () => {
+    const rule = '{"aws_instance": {"security_groups[*]": "case-insensitive"}}';
+    await shown.compare('{"security_groups": ["Web", "db"]}', '{"security_groups": ["web", "db"]}', rule);
+    await shown.after(() => field().fill("aws_instanc"));
+    await shown.after(() => shown.page.getByRole("option", { name: "aws_instance", exact: true }).click());
+    expect(await shown.title()).toMatch(/replacement/i);
+
+    await shown.after(() => button("Undo the rule for security_groups[*]").click());
+    expect(await shown.rules()).not.toContain("case-insensitive");
+  });
+
   test("is chosen with the keyboard, and Escape closes the list", async () => {
     await shown.compare(...DATABASE);
     await field().fill("aws_db_inst");

@@ -20,12 +20,14 @@ pub struct Rule {
     pub span: Span,
     /// For a fallback rule, where it comes from. `None` for a user's rule.
     pub source: Option<Rc<str>>,
+    /// The user's rule that a report names in its place, because this one makes values equal only together with that.
+    pub credited: Option<Rc<Rule>>,
 }
 
 impl Rule {
     pub fn new(pattern: Path, words: Vec<Term>, span: Span) -> Rule {
         let equalities = words.iter().filter(|term| term.word.equality().is_some()).cloned().collect();
-        Rule { pattern, words, equalities, span, source: None }
+        Rule { pattern, words, equalities, span, source: None, credited: None }
     }
 
     /// The rule with only the keywords that pass a test. It is copied only if one fails.

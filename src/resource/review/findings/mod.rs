@@ -441,7 +441,9 @@ pub fn described_suggestion(
 fn settlement(kind: SettledBy, resolved: &ResolvedRules) -> Settlement {
     let described = |text: &str| (text.to_owned(), None);
     let (text, source) = match (kind, &resolved.equality, &resolved.scope) {
-        (SettledBy::Rule, Some(rule), _) => (rule.text(Family::Equality), rule.source.as_deref()),
+        (SettledBy::Rule, Some(rule), _) => {
+            (rule.credited.as_ref().unwrap_or(rule).text(Family::Equality), rule.source.as_deref())
+        }
         (SettledBy::Scope, _, Some((rule, _))) => (rule.text(Family::Scope), rule.source.as_deref()),
         (SettledBy::Option, ..) => described("ignoreChanges"),
         (SettledBy::BuiltIn, ..) => described("equal without any rule"),
