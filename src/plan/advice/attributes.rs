@@ -262,9 +262,7 @@ impl<'p> ChangedAttributes<'p> {
         }) else {
             return false;
         };
-        !new.has_unknown
-            && new.texts.len() < old.texts.len()
-            && new.texts.iter().all(|text| old.texts.binary_search(text).is_ok())
+        !new.has_unknown && new.count() < old.count() && new.is_within(&old)
     }
 
     fn has_sibling(&self) -> bool {

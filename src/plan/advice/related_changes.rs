@@ -2,7 +2,7 @@
 
 use crate::model::{ATTRIBUTES, ResourceChange, Truth};
 use crate::plan::trace::{CausalAttribute, is_derived, is_named_by_step};
-use crate::resource::{AssessedDifference, Documents, ReviewedResource};
+use crate::resource::{AssessedDifference, Documents, ReviewedResource, is_placeholder};
 use crate::schema::{ChangeKind, Classification, ReallyChanges};
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
@@ -129,7 +129,8 @@ fn defines(documents: &Documents, path: &Path, forcing: &Path) -> bool {
 fn is_same_edit(documents: &Documents, path: &Path, forcing: &Path) -> bool {
     let sides = [&documents.old, &documents.new];
     let edit = sides.map(|side| string_at(side, forcing));
-    if edit == [None, None] || edit != sides.map(|side| string_at(side, path)) {
+    let shows_value = edit.iter().flatten().any(|json| !is_placeholder(json.trim_matches('"')));
+    if !shows_value || edit != sides.map(|side| string_at(side, path)) {
         return false;
     }
 

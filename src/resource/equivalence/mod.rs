@@ -11,6 +11,7 @@ mod inference;
 mod key_order;
 mod known_value;
 mod matcher;
+mod placeholder;
 mod policy;
 mod values;
 
@@ -19,4 +20,5 @@ pub use hints::{is_removal, possible_noise, respelled_number, significant_whites
 pub use inference::{is_generated_value, is_iam_policy, is_service_mask, is_timestamp};
 pub use known_value::{KnownValue, is_masked_by_service};
 pub use matcher::{Equivalence, ValueOrigin, equivalence};
+pub use placeholder::is_placeholder;
 pub use policy::{MEMBER_ORDER, same_policy_members, takes_policy_list};

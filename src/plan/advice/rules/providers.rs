@@ -4,7 +4,8 @@ use crate::model::ProviderChange;
 use crate::plan::advice::situation::{Advice, Situation};
 use crate::plan::advice::subject::{Subject, is_named, properties_at};
 use crate::plan::trace::{CausalAttribute, Diagnosis};
-use crate::schema::{Action, Classification, FixedProperty, Grade};
+use crate::resource::is_placeholder;
+use crate::schema::{Action, FixedProperty, Grade};
 
 /// A provider is updated in place, which changes only the state.
 pub fn updated(subject: &Subject) -> Option<Advice> {
@@ -104,7 +105,7 @@ fn moves_value(subject: &Subject) -> bool {
     let values = |attribute: &CausalAttribute| sides.map(|side| Some(side.raw(attribute.path().find(side)?)));
     match (values(one), values(other)) {
         ([Some(old), None], [None, Some(new)]) | ([None, Some(new)], [Some(old), None]) => {
-            old == new && old.starts_with('"') && one.difference.class != Classification::Masked
+            old == new && old.starts_with('"') && !is_placeholder(old.trim_matches('"'))
         }
         _ => false,
     }

@@ -443,7 +443,7 @@ fn other_name(
     let name = difference.property();
     let value = asked.get(&name).filter(|value| !value.has_unknown && !value.texts.is_empty())?;
 
-    let was_empty = recorded.get(&name).is_none_or(|old| old.texts.is_empty());
+    let was_empty = recorded.get(&name).is_none_or(KnownValue::is_empty);
     let is_recorded_there = recorded.get(other).is_some_and(|old| old.texts == value.texts);
     (was_empty && is_recorded_there).then(|| other.clone())
 }

@@ -157,7 +157,7 @@ impl ReviewedPlan {
         let Some(documents) = self.documents(other) else { return false };
         let is_equal = |sides: [&Document; 2]| {
             let [own, others] = sides.map(|side| path.find(side).map(|node| side.raw(node)));
-            own == others
+            own == others && !own.is_some_and(|json| KnownValue::of_json(json).is_concealed())
         };
         is_equal([&reviewed.documents.old, &documents.old])
             && is_equal([&reviewed.documents.new, &documents.new])

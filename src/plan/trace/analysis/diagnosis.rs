@@ -302,10 +302,10 @@ impl Diagnoser<'_> {
         let documents = &self.reviewed.documents;
         let lists = [&documents.old, &documents.new].map(|side| {
             let list = path.find(side).filter(|node| side.kind(*node) == NodeKind::List)?;
-            Some((side.len(list), KnownValue::at(side, list).texts))
+            Some((side.len(list), KnownValue::at(side, list)))
         });
         let [Some((old_length, old)), Some((new_length, new))] = lists else { return false };
-        new_length < old_length && new.iter().all(|text| old.binary_search(text).is_ok())
+        new_length < old_length && new.is_within(&old)
     }
 
     /// Whether a whole attribute goes from its zero value to another value. Adding to a non-empty list or map does not count.

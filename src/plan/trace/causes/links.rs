@@ -5,6 +5,7 @@ use super::edits::OwnEdit;
 use super::stack::{StackChanges, StackPosition};
 use crate::plan::trace::id::ChangeId;
 use crate::plan::trace::{CausalAttribute, is_change};
+use crate::resource::KnownValue;
 use crate::schema::{Action, Because, Event};
 
 /// The references of one attribute that are examined.
@@ -132,7 +133,8 @@ fn copied_from(stack: &StackChanges, at: StackPosition, attribute: &CausalAttrib
     let property = attribute.difference.property();
     let values = |index: ChangeId, attribute: &CausalAttribute| {
         let edit = OwnEdit::new(at, &plan.documents(index)?, attribute)?;
-        (edit.is_edited && edit.values[0].starts_with('"')).then_some(edit.values)
+        let is_concealed = edit.values.iter().all(|json| KnownValue::of_json(json).is_concealed());
+        (edit.is_edited && edit.values[0].starts_with('"') && !is_concealed).then_some(edit.values)
     };
 
     let references = plan.inputs.graph.used(stack.order[at]).take(MAX_REFERENCES);

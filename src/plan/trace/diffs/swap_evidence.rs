@@ -2,6 +2,7 @@
 
 use crate::plan::trace::ReviewedPlan;
 use crate::plan::trace::id::ChangeId;
+use crate::resource::is_placeholder;
 use crate::schema::{AttributeValue, ValueType};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -39,11 +40,12 @@ impl Identity {
             .clone()
             .unwrap_or_else(|| format!("{} {}", place.name, place.key));
         let is_role = |each: &&AttributeValue| each.path == "role" && each.value.r#type == ValueType::String;
-        let object_name = plan.object_name(id);
+        let role = values.iter().find(is_role).and_then(|each| each.value.text.clone());
+        let object_name = plan.object_name(id).filter(|name| !is_placeholder(name));
         Identity {
             names: [distinctive(&address), distinctive(object_name.as_deref().unwrap_or_default())],
             object_name,
-            role: values.iter().find(is_role).and_then(|each| each.value.text.clone()),
+            role: role.filter(|json| !is_placeholder(json.trim_matches('"'))),
             statements: statements_in(values),
         }
     }

@@ -140,7 +140,7 @@ impl SlotWalk<'_> {
         }
 
         let value = slot.new.get(name);
-        let is_unset = value.is_none_or(|value| value.texts.is_empty());
+        let is_unset = value.is_none_or(KnownValue::is_empty);
         // Always compare a value that the configuration sets. It may be the provider's instead if the plan
         // lacks it, or if it is not written and is either empty or in a slot that keeps its object, and
         // with it that object's computed values.
@@ -322,7 +322,7 @@ impl SlotWalk<'_> {
 
         let facts = self.slot.facts.as_ref();
         let is_computed = facts.is_some_and(|facts| facts.is_computed(path));
-        let is_unset = new.texts.is_empty() && !new.has_unknown;
+        let is_unset = new.is_empty() && !new.has_unknown;
         // `false` and `0` count as unset in `is_unset`. But unlike `null`, they override a default, so they
         // are not omitted.
         let is_omitted = is_unset
@@ -349,8 +349,8 @@ impl SlotWalk<'_> {
             return;
         }
 
-        let mut old = old.texts;
         let is_distinguishing = !old.is_empty() && (!is_unset || path.0.len() > 1);
+        let mut old = old.texts;
         let differences = if known_parts_match {
             // Keep the old strings that the unknown parts must supply.
             old.retain(|text| !new.has(text));
@@ -450,7 +450,7 @@ fn is_rearranged(differences: &Differences, site: DiffSite, depth: usize) -> boo
         return false;
     }
     let words = match value.new.map(|node| value.documents.new.kind(node)) {
-        _ if old.texts.len() <= 1 => return true,
+        _ if old.count() <= 1 => return true,
         Some(NodeKind::String) => &[EqualityWord::IamPolicy, EqualityWord::Json][..],
         _ => &[EqualityWord::Set],
     };

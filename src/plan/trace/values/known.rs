@@ -2,7 +2,7 @@
 
 use super::auto_names::has_generated_form;
 use crate::model::ATTRIBUTES;
-use crate::resource::KnownValue;
+use crate::resource::{KnownValue, is_placeholder};
 use indexmap::IndexMap;
 use json_diff::json::{Document, NodeId, NodeKind};
 use resource_diff::engine_keys::DEFAULTS;
@@ -80,5 +80,5 @@ fn default_test(document: &Document, object: NodeId) -> impl Fn(&str) -> bool {
 pub fn identities_in(document: &Document) -> Vec<String> {
     let members = ATTRIBUTES.identities.iter().filter_map(|name| document.member(document.root(), name));
     let texts = members.chain([document.root()]).filter(|node| document.kind(*node) == NodeKind::String);
-    texts.map(|node| document.text(node)).collect()
+    texts.map(|node| document.text(node)).filter(|text| !is_placeholder(text)).collect()
 }

@@ -122,7 +122,7 @@ impl ReviewedPlan {
         let has_reference =
             |name: &str| dependencies.iter().any(|used| used.property.as_deref() == Some(name));
         Values::of(&sides.new).iter().any(|(name, value)| {
-            ATTRIBUTES.is_content_source(&fold_name(name)) && (!value.texts.is_empty() || has_reference(name))
+            ATTRIBUTES.is_content_source(&fold_name(name)) && (!value.is_empty() || has_reference(name))
         })
     }
 }
