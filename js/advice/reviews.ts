@@ -21,6 +21,10 @@ export const REVIEWS = {
       : {
           text: `Restore the previous value of ${namesIn(properties)}${source === null ? "" : ` (it comes from ${code(source.address)})`}, unless it was rotated.`,
         },
+  SecretHidden: ({ properties }, { target }) => ({
+    reading: `Plan text hides the old and new value of ${namesIn(properties)}.`,
+    text: `To see where the value comes from, pass the saved plan: the output of ${code(`${target.cli} show -json PLANFILE`)}.`,
+  }),
   SecurityDrift: ({ properties, conflict, forcesReplace }, context) => ({
     reading: forcesReplace
       ? "Applying reverts this drift by replacing the resource; if the service allows it, revert it by hand instead."

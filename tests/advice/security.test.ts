@@ -91,6 +91,15 @@ testRules({
     right: () => review(recording("e-database-password")),
     nearMiss: () => terraform("acme_app", { pins: { a: "1" } }, { pins: { a: "1", password: "first" } }),
   },
+  "security::secret_hidden": {
+    situation: "SecretHidden",
+    source: "The text of Terraform 1.11.4 for a rotated secret, with the local provider",
+    right: () => review(planText("replace", ["~ content = (sensitive value) # forces replacement"])),
+    nearMiss: () =>
+      review(
+        planText("replace", ["~ content = (sensitive value)", '~ name = "a" -> "b" # forces replacement']),
+      ),
+  },
   "security::drift": {
     situation: "SecurityDrift",
     source: RECORDED,

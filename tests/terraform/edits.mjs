@@ -394,7 +394,7 @@ const TRIGGERS = [
     name,
     before: { ...TRIGGERED, ...places },
     edit: RETYPED,
-    advice: /as a number/,
+    advice: /the type of `var\.round`, restore it/,
     never: /replace_triggered_by/,
   })),
   ...Object.entries({

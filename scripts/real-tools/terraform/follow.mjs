@@ -29,6 +29,13 @@ const undo = (_, context) =>
 /** @type {[sentence: string, edit: Edit][]} */
 const EDITS = [
   [
+    `If you changed the type of ${PLACE}, restore it`,
+    (groups, context) =>
+      editedPlaces(context).includes(placeOf(groups))
+        ? { [placeOf(groups)]: context.before[placeOf(groups)] ?? null }
+        : undo({}, context),
+  ],
+  [
     "where the type changed: undo that edit, or add `(?<convert>\\w+)\\(\\)` there",
     ({ convert }, context) =>
       Object.fromEntries(editedPlaces(context).map((place) => [place, `${convert}(${context.now[place]})`])),

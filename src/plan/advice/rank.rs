@@ -65,7 +65,10 @@ fn mark_primary(plan: &ReviewedPlan, ranked: &mut [Advice]) {
         .position(|each| each.is_beside_loss && Some(each.change) == lead_change && can_lead(each));
 
     for (position, advice) in ranked.iter_mut().enumerate() {
-        let is_way_to_proceed = recommended.is_none() && advice.when == FixWhen::IfIntended;
+        // No undo covers a masked value, so the way to see it goes with the lead.
+        let is_further_step =
+            advice.when == FixWhen::IfIntended || matches!(advice.situation, Situation::SecretHidden { .. });
+        let is_way_to_proceed = recommended.is_none() && is_further_step;
         advice.primary = [lead, beside_loss].contains(&Some(position)) || is_way_to_proceed;
         // Always point out a possible rename or a change that will recur, which the user cannot know about.
         advice.notable |= advice.recurring || advice.kind == FixKind::Move;

@@ -163,3 +163,13 @@ test("a plan is called stateless only if the stateful gate passes", () => {
   expect(isCalledStateless(planOf([replaced("aws_vpc.main", "cidr_block", '"a"', '"b"')]))).toBe(true);
   expect(isCalledStateless(RETAINED_CLAIMS)).toBe(false);
 });
+
+test("the note on avoidable changes names the source of a type mismatch", () => {
+  const plan = reviewed(file("tests/cli/cases/causes/retyped-sources/var-type-several.json"));
+  expect(toAlerts(plan)[0]).toMatchObject({
+    text: "3 destructive changes look avoidable.",
+    details: expect.arrayContaining([
+      "A value from var.db_port arrives as a number, but the state has a string.",
+    ]),
+  });
+});

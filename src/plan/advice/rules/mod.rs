@@ -108,6 +108,7 @@ const ATTRIBUTES: &[&[AttributeRule]] = &[
         values::content_hash,
         values::hashed_trigger,
         values::edited,
+        security::secret_hidden,
         owners::ignorable,
     ],
 ];

@@ -8,7 +8,7 @@ use crate::plan::advice::situation::{Advice, Situation, ValueSource};
 use crate::plan::advice::subject::Subject;
 use crate::plan::trace::{CausalAttribute, Diagnosis};
 use crate::providers::quirks::matches_glob;
-use crate::schema::Event;
+use crate::schema::{Classification, Event};
 use crate::secrets::Masking;
 use json_diff::json::Document;
 use json_diff::path::Step;
@@ -46,6 +46,22 @@ pub fn secret_changed(changed: &ChangedAttributes) -> Option<Advice> {
     })?;
     let situation = Situation::SecretChanged { properties: selected.properties(), source: source(&selected) };
     Some(selected.note(situation))
+}
+
+/// Terraform's text masks both values of an attribute that forces replacement. The saved plan has them, and their source.
+pub fn secret_hidden(changed: &ChangedAttributes) -> Option<Advice> {
+    if !changed.change.has_elided_values() || !changed.change.tool.plans_state {
+        return None;
+    }
+
+    let selected = changed.select(&|attribute| {
+        let sides = changed.reviewed.documents.sides();
+        let is_added_or_removed = sides.iter().any(|side| side.is_unset(attribute.path()) == Truth::Yes);
+        attribute.difference.forces_replace
+            && attribute.difference.class == Classification::Masked
+            && !is_added_or_removed
+    })?;
+    Some(selected.note(Situation::SecretHidden { properties: selected.properties() }))
 }
 
 /// The plan reverts a change that was made outside it.
