@@ -22,8 +22,8 @@ pub struct AppliedFacts {
     /// The paths at which the documents have the resource's attributes.
     roots: Vec<Path>,
     conditions: Vec<EvaluatedCondition>,
-    /// Whether the documents are manifests of a custom resource.
-    is_custom_resource: bool,
+    /// Whether the documents are manifests whose `spec` can be updated, although the table lacks their kind.
+    has_mutable_spec: bool,
     /// Whether many of Old's keys are not attributes of the type, as in the output of a describe command.
     pub is_old_foreign: bool,
     /// The top-level keys that one document lacks, but may have under another name or in another shape.
@@ -47,8 +47,8 @@ impl AppliedFacts {
                 facts,
                 roots: roots.to_vec(),
                 conditions: Vec::new(),
-                is_custom_resource: stated
-                    .is_some_and(|stated| stated.is_manifest && kubernetes::is_custom_type(&stated.name)),
+                has_mutable_spec: stated
+                    .is_some_and(|stated| stated.is_manifest && kubernetes::has_mutable_spec(&stated.name)),
                 is_old_foreign: false,
                 unmatched: BTreeSet::new(),
                 omitted_from_sets: Vec::new(),
@@ -185,9 +185,8 @@ impl AppliedFacts {
             // exception is `Condition`, the only such attribute that can delete the resource.
             return self.facts.is_partial && path.first_name() != "Condition";
         };
-        // The API server updates the `spec` of a custom resource, unless its definition or a webhook objects.
         let name = path.first_name();
-        self.facts.has_attribute(&name) || (self.is_custom_resource && name == "spec")
+        self.facts.has_attribute(&name) || (self.has_mutable_spec && name == "spec")
     }
 
     /// Whether the tool removes an omitted value whoever has set it, unless a rule of the facts keeps it.

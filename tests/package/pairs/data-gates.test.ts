@@ -151,6 +151,7 @@ describe("an edited manifest", () => {
   test.each([
     ["Wheel north", "example.com", "likely-update"],
     ["HTTPRoute north", "gateway.networking.k8s.io", "likely-update"],
+    ["Deployment north", "extensions", "likely-update"],
     ["CSIDriver north", "storage.k8s.io", "update-or-replace"],
   ])("the spec of %s in %s", (title, group, verdict) => {
     const [old, now] = [true, false].map((attachRequired) =>

@@ -17,11 +17,12 @@ pub fn built_in_kind(manifest: Cursor) -> Option<String> {
     manifest.text_of("kind")
 }
 
-/// Whether a type such as `kubernetes:apps/v1:Deployment` is in a group that the API server does not serve itself.
-pub fn is_custom_type(name: &str) -> bool {
+/// Whether the API server updates the whole `spec` of a type such as `kubernetes:example.com/v1:Wheel`. It does for a custom
+/// resource, unless a definition or a webhook objects, and it did in the retired group `extensions`.
+pub fn has_mutable_spec(name: &str) -> bool {
     let group = name.split([':', '/']).nth(1).unwrap_or_default();
-    group.contains('.')
-        && !KINDS["builtInGroups"].as_array().into_iter().flatten().any(|listed| *listed == group)
+    let is_built_in = KINDS["builtInGroups"].as_array().into_iter().flatten().any(|listed| *listed == group);
+    group == "extensions" || (group.contains('.') && !is_built_in)
 }
 
 /// Whether the API server is known to ignore a manifest's namespace.

@@ -18,7 +18,7 @@ pub use field::is_live_object;
 use field::{AddedValues, Field};
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
-pub use kinds::{built_in_kind, is_cluster_scoped, is_custom_type, stored_data};
+pub use kinds::{built_in_kind, has_mutable_spec, is_cluster_scoped, stored_data};
 pub use live_values::LiveOrigin;
 use live_values::{KeyedList, LiveOnlyValues};
 pub use metadata::{added_namespace, is_autonamed, namespace_of};
