@@ -77,7 +77,7 @@ function hiddenEdits([key, value]: Entry): string[] {
     const now = before + edited(token) + after;
     return compare({ [key]: value }, { [key]: now }).findings.flatMap(({ reallyChanges, suggestion }) => {
       const isHidden =
-        suggestion !== null && suggestion.grade !== "ask" && suggestion.outcome.action === "no-op";
+        suggestion !== null && suggestion.grade !== "ask" && suggestion.outcome?.action === "no-op";
       const rule = String(suggestion?.rule);
       const isWrong = (isHidden || reallyChanges === "no") && !BY_DESIGN[rule]?.(before);
       return isWrong ? `${key}: ${value} -> ${now} (${rule})` : [];
