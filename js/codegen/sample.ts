@@ -42,7 +42,7 @@ function unmaskedProperties(comparison: Comparison, decided: Comparison): Set<st
   const masks = { "*": Object.fromEntries(secret.map(({ path }) => [path, "secret"])) };
   const { facts } = optionsOf(comparison);
   const masked = comparison.decide({ type: comparison.type || undefined, rules: masks, facts });
-  const shown = masked.changedProperties.filter((change) => "oldValue" in change || "newValue" in change);
+  const shown = masked.changedProperties.filter((change) => !change.masked);
   masked.dispose();
   return new Set(shown.map(({ property }) => property));
 }

@@ -177,12 +177,14 @@ export type PlainReport = PlainComparison | (PlainPlan & { readonly findings?: n
 /** A top-level property that requires an update or replacement. */
 export interface ChangedProperty extends Pick<ChangedPropertyFields, "property" | "action"> {
   /**
-   * The parsed old value; omitted if it is absent or redacted. Numbers that would lose precision are strings.
+   * The parsed old value; omitted if it is absent. Numbers that would lose precision are strings.
+   *
+   * @throws If the value exists and is `masked`.
    */
   readonly oldValue?: unknown;
   /** The new value, in the same form as `oldValue`. */
   readonly newValue?: unknown;
-  /** Set if the values are withheld as sensitive. A missing `newValue` then does not mean that the property was removed. */
+  /** Set if the values are withheld as sensitive. Pass the option `reveal` to read them. */
   readonly masked?: true;
 }
 

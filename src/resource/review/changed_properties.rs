@@ -13,6 +13,9 @@ use resource_diff::decide::{SiteContext, SiteDecision};
 use resource_diff::normalize::reference_id;
 use resource_diff::rules::{EqualityWord, Term, has_equality};
 
+/// The JSON in place of a masked value, which tells it from an absent one.
+const WITHHELD: &str = "\"(secret)\"";
+
 /// A difference that affects the action, between an update's source and target values.
 struct CostlyDifference<'d> {
     context: SiteContext<'d>,
@@ -97,10 +100,11 @@ fn changed_property(
         _ => PropertyAction::Update,
     };
     let value = |document, node: Option<NodeId>, is_object| {
+        let node = node?;
         if masked {
-            return None;
+            return Some(WITHHELD.to_owned());
         }
-        node.map(|node| for_javascript(document, node, references(context, document, node), is_object))
+        Some(for_javascript(document, node, references(context, document, node), is_object))
     };
 
     ChangedProperty {

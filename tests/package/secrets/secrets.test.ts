@@ -108,3 +108,21 @@ test("changedProperties has a value whole or not at all", () => {
     { property: "script", action: "update", masked: true },
   ]);
 });
+
+test("reading a withheld value of changedProperties throws, and an absent side is undefined", () => {
+  const rules = { "*": { api_key: "immutable" } };
+  const old = { password: "otter", token: "heron" };
+  const { changedProperties } = whyreplace.compare(old, { password: "badger", api_key: "stoat" }, { rules });
+  const entry = (name: string) => changedProperties.find(({ property }) => property === name);
+
+  expect(() => entry("password")?.oldValue).toThrow("reveal");
+  expect(() => entry("password")?.newValue).toThrow("reveal");
+  expect(() => entry("token")?.oldValue).toThrow("reveal");
+  expect(entry("token")?.newValue).toBeUndefined();
+  expect(() => entry("api_key")?.newValue).toThrow("reveal");
+  expect(entry("api_key")?.oldValue).toBeUndefined();
+
+  const listed = { property: "api_key", action: "replace", masked: true };
+  expect({ ...entry("api_key") }).toStrictEqual(listed);
+  expect(JSON.parse(JSON.stringify(changedProperties))).toContainEqual(listed);
+});
