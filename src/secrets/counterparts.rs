@@ -12,7 +12,7 @@
 
 use super::credentials::{decoded, is_base64};
 use super::names::NameKind;
-use super::texts::{SecretTexts, WHOLE};
+use super::texts::{SecretConfidence, SecretTexts, WHOLE};
 use json_diff::diff::GAP;
 use json_diff::json::{NodeKind, are_same, equal_groups};
 use json_diff::kinds::ValueType;
@@ -109,8 +109,8 @@ impl EditedValues {
             self.0.push(edit);
         } else if edit.old.len().min(edit.new.len()) >= WHOLE {
             // Record both or neither, distinctive or not. Beside a placeholder, a row no longer recognizes the hashed value.
-            secrets.add_spellings(edit.old.as_bytes(), false);
-            secrets.add_spellings(edit.new.as_bytes(), false);
+            secrets.add_spellings(edit.old.as_bytes(), SecretConfidence::Likely);
+            secrets.add_spellings(edit.new.as_bytes(), SecretConfidence::Likely);
         }
     }
 

@@ -5,8 +5,8 @@
 //!
 //! | Stage | Files | Question |
 //! |---|---|---|
-//! | Find | `names`, `credentials`, `pulumi_outputs`, `state`, `unnamed` | Which values are secret? |
-//! | Collect | `guesses`, `counterparts`, `settings`, `report_secrets` | Which of them does a report follow? |
+//! | Find | `names`, `credentials`, `pulumi_outputs`, `rule_paths`, `state`, `unnamed` | Which values are secret? |
+//! | Collect | `guesses`, `counterparts`, `resource_names`, `settings`, `report_secrets` | Which of them does a report follow? |
 //! | Follow | `texts` | Where were they copied? |
 //! | Mask | `masking` | How much of a value can be shown? |
 //! | Redact | `addresses`, `tool_messages`, `tables`, `redact` | What must other text omit? |
@@ -21,6 +21,8 @@ mod names;
 mod pulumi_outputs;
 mod redact;
 mod report_secrets;
+mod resource_names;
+mod rule_paths;
 mod settings;
 mod state;
 mod tables;
@@ -35,13 +37,15 @@ pub use credentials::{
 pub use guesses::GuessedSecrets;
 pub use masking::{Masking, holds_secret, shown_value, shown_values};
 pub use names::{
-    NameKind, generates_credential, is_name_of_value, is_secret_data, is_secret_name, is_value_of_secret,
-    is_variable_value, plain_attribute,
+    NameKind, is_name_of_value, is_secret_data, is_secret_name, is_value_of_secret, is_variable_value,
+    plain_attribute,
 };
 pub use pulumi_outputs::marked_outputs;
 pub(crate) use redact::redact_fields;
 pub use redact::{Redact, Redacted, Redaction};
 pub use report_secrets::ReportSecrets;
+pub use resource_names::is_random;
+pub use rule_paths::{is_meant_secret, with_meant_secrets};
 pub use state::{StateSecret, may_have_state_secrets, state_secrets};
 pub use tables::TableRedactor;
 pub use texts::SecretTexts;

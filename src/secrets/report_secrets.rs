@@ -45,6 +45,7 @@ impl ReportSecrets {
         deferred.result.get_or_init(|| {
             let mut texts = SecretTexts::clone(&self.known);
             (deferred.search)(&mut texts);
+            texts.spare_resource_names();
             Rc::new(texts)
         })
     }

@@ -106,6 +106,11 @@ pub fn display_context(
         for other in &others {
             guessed.add_document(other, NameKind::Plain, r#type);
         }
+
+        // Below a wrapper such as `credentials`, an `id` is part of the secret.
+        if !kind.is_secret() {
+            sides.iter().chain(&others).for_each(|document| guessed.add_names(document, r#type));
+        }
         guessed.add_to(secrets);
     };
 

@@ -1,5 +1,6 @@
 //! Says why a rule matches nothing.
 
+use crate::secrets::is_meant_secret;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::Document;
 use resource_diff::compare::{reach, reach_into_strings};
@@ -21,7 +22,7 @@ pub fn unused_notes(unused: &[Rc<Rule>], rules: &Rules, documents: [&Rc<Document
         };
         Problem::new(Code::RuleUnused, format!("`{}` {reason}", rule.pattern), rule.span)
     };
-    unused.iter().map(note).collect()
+    unused.iter().filter(|rule| !is_meant_secret(rule, rules)).map(note).collect()
 }
 
 /// The rules that match only inside a string that no rule opens.

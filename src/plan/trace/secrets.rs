@@ -5,7 +5,7 @@ use crate::model::{ChangeValues, Plan, ResourceChange, StatedChange};
 use crate::providers::quirks::sensitive_attributes;
 use crate::resource::ReviewedResource;
 use crate::secrets::{
-    GuessedSecrets, NameKind, SecretList, SecretTexts, generates_credential, plain_attribute, quoted_messages,
+    GuessedSecrets, NameKind, SecretList, SecretTexts, is_random, plain_attribute, quoted_messages,
 };
 use json_diff::diagnostic::Span;
 use json_diff::json::{Document, Limits};
@@ -14,6 +14,9 @@ use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value;
 use resource_diff::syntax::cursor::Cursor;
 use std::rc::Rc;
+
+/// Ends the address of the declaration that names an export.
+const EXPORT_NAME: &str = ".Export.Name";
 
 pub struct PlanSecrets<'p> {
     plan: &'p Plan,
@@ -50,8 +53,8 @@ impl<'p> PlanSecrets<'p> {
 
         if self.earlier.is_none() {
             self.guessed.add_sides([&documents.old, &documents.new], name_kind(change), &change.r#type);
-            self.search_generated(change, &documents.old);
-            self.search_generated(change, &documents.new);
+            self.add_attributes(change, &documents.old);
+            self.add_attributes(change, &documents.new);
             self.search_uncompared(change);
         }
     }
@@ -62,7 +65,7 @@ impl<'p> PlanSecrets<'p> {
         self.search_uncompared(change);
         let Some(document) = self.read(sides.new) else { return };
         self.guessed.add_document(&document, name_kind(change), &change.r#type);
-        self.search_generated(change, &document);
+        self.add_attributes(change, &document);
 
         let sensitive = sensitive_attributes(&change.r#type, &[&document]);
         if !sensitive.is_empty() {
@@ -96,29 +99,56 @@ impl<'p> PlanSecrets<'p> {
     }
 
     fn search_beside(&mut self) {
+        // In a template, a resource's address is its logical ID.
+        for change in self.plan.changes.iter().filter(|change| change.r#type.contains("::")) {
+            self.guessed.add_name(&change.address);
+        }
+
         for (name, span) in &self.plan.named_values {
-            self.search(Some(*span), NameKind::of_variable(name), "");
+            let Some(value) = self.read(Some(*span)) else { continue };
+            self.guessed.add_document(&value, NameKind::of_variable(name), "");
+
+            // Only the attributes of a data source have no name.
+            if name.is_empty() {
+                self.guessed.add_names(&value, "");
+            }
         }
         for message in quoted_messages(self.plan) {
             self.guessed.add_message(message);
         }
     }
 
-    /// Searches a generated value that only its resource's name reveals as a secret.
-    fn search_generated(&mut self, change: &ResourceChange, document: &Document) {
-        if generates_credential(&change.r#type, &change.address)
-            && let Some(result) = Cursor::root(document).get("result")
+    /// Adds the names that one side gives a resource or an export, and a random value that only its address reveals as a secret.
+    fn add_attributes(&mut self, change: &ResourceChange, document: &Document) {
+        if change.section.has_resources() {
+            self.guessed.add_names(document, &change.r#type);
+            self.guessed.add_random(document, &change.r#type, &change.address);
+        } else if change.address.ends_with(EXPORT_NAME)
+            && let Some(name) = Cursor::root(document).str()
         {
-            self.guessed.texts.add_credentials(document, result.location().1, NameKind::Credential);
+            self.guessed.add_name(&name);
         }
     }
 
     /// Searches the values that are not in a resource's two documents: Pulumi's state or old inputs, and three-way changes.
     fn search_uncompared(&mut self, change: &ResourceChange) {
+        // Pulumi has the ID beside the outputs, which an unchanged resource does not compare.
+        for span in &change.exported_values {
+            let is_id = self.plan.source.slice(*span).starts_with('"');
+            if (is_id || is_random(&change.r#type))
+                && let Some(document) = self.read(Some(*span))
+            {
+                self.add_attributes(change, &document);
+            }
+        }
+
         match &change.values {
             ChangeValues::Pair(sides) if sides.state != sides.old => {
                 let other = if sides.is_state { sides.old } else { sides.state };
-                self.search(other, NameKind::Plain, &change.r#type);
+                if let Some(document) = self.read(other) {
+                    self.guessed.add_document(&document, NameKind::Plain, &change.r#type);
+                    self.add_attributes(change, &document);
+                }
             }
             ChangeValues::Changes(changes) => {
                 for StatedChange { path, old, new, remote, .. } in changes {
@@ -127,7 +157,7 @@ impl<'p> PlanSecrets<'p> {
                         [old, new, remote].map(|span| span.map(|span| self.plan.source.slice(span)));
                     let has_drift = remote_text != old_text && remote_text != new_text;
                     for span in [*old, *new, remote.filter(|_| has_drift)] {
-                        self.search(span, kind, "");
+                        self.search(span, kind);
                     }
                 }
             }
@@ -135,9 +165,9 @@ impl<'p> PlanSecrets<'p> {
         }
     }
 
-    fn search(&mut self, span: Option<Span>, kind: NameKind, r#type: &str) {
+    fn search(&mut self, span: Option<Span>, kind: NameKind) {
         if let Some(document) = self.read(span) {
-            self.guessed.add_document(&document, kind, r#type);
+            self.guessed.add_document(&document, kind, "");
         }
     }
 }

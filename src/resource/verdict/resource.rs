@@ -13,6 +13,7 @@ use crate::providers::pulumi_engine::diff_kind;
 use crate::schema::{
     Action, Classification, Counts, DiffRow, OldIs, Options, Outcome, PropertyDiff, Resource, Verdict,
 };
+use crate::secrets::with_meant_secrets;
 use json_diff::diagnostic::Problem;
 use json_diff::diff::{self, DiffSite, DocumentPairs, ListMode, PairId, PathId};
 use json_diff::json::{self, Document, NodeId, NodeKind};
@@ -96,6 +97,7 @@ impl ResourceDecision {
         option_paths.undisplayed = plan_metadata.undisplayed.clone();
         option_paths.old_role = old_role(&options, &plan_metadata);
 
+        let rules = with_meant_secrets(rules, [&documents.old, &documents.new], None);
         let mut differences = Differences::new(pairs, paths, rules, Rc::new(option_paths));
         if found.shifts.iter().any(|list| needs_positions(&differences, &plan_metadata, *list)) {
             return ResourceDecision::new(documents, Rc::clone(differences.rules()), options, plan_metadata);

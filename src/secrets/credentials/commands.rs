@@ -3,8 +3,11 @@
 /// Precedes a credential that is piped into a command.
 const PIPED: &str = "echo ";
 
+/// Ends a command whose arguments are an account and its password.
+const ACCOUNT: &str = " user ";
+
 /// A word on a line, and the text after which the rest of that line holds a credential.
-const COMMANDS: [(&str, &str); 13] = [
+const COMMANDS: [(&str, &str); 16] = [
     ("curl", " -u "),
     ("curl", " --user "),
     ("login", " -p "),
@@ -18,6 +21,9 @@ const COMMANDS: [(&str, &str); 13] = [
     ("rabbitmqctl", " add_user "),
     ("requirepass", "requirepass "),
     ("machine", " password "),
+    ("net", "net user "),
+    ("net.exe", "net.exe user "),
+    ("NET", "NET USER "),
 ];
 
 /// A command, and the column at which its credential starts.
@@ -58,7 +64,10 @@ impl CommandScanner {
 
             let last_use = line.rfind(command).unwrap_or(column);
             self.is_continued[index] = marker.starts_with(" -") && continues(&line[last_use..]);
-            found.extend(credential_start(line, marker, column).map(|value| (command, value)));
+            let start = credential_start(line, marker, column);
+            let has_account = marker.to_ascii_lowercase().ends_with(ACCOUNT);
+            let start = if has_account { start.and_then(|start| after_account(line, start)) } else { start };
+            found.extend(start.map(|value| (command, value)));
         }
         found
     }
@@ -72,6 +81,27 @@ fn credential_start(line: &str, marker: &str, command_column: usize) -> Option<u
         marker == PIPED || is_own || starts_with_login(&line[start + marker.len()..])
     });
     Some(start? + marker.len())
+}
+
+/// Locates the password in arguments such as `admin PASSWORD /add`. Options may be anywhere, and `*` asks for a prompt.
+fn after_account(line: &str, start: usize) -> Option<usize> {
+    let mut rest = line[start..].trim_start();
+    let mut has_account = false;
+    while !rest.is_empty() && !rest.starts_with(['*', '&', '|', '>', ';', '#']) {
+        let is_option = rest.starts_with('/');
+        if has_account && !is_option {
+            return Some(line.len() - rest.len());
+        }
+
+        let quoted = rest.strip_prefix('"').and_then(|inside| inside.split_once('"'));
+        let (argument, after) = quoted.or_else(|| rest.split_once(' '))?;
+        if argument.ends_with(';') {
+            return None;
+        }
+        has_account |= !is_option;
+        rest = after.trim_start();
+    }
+    None
 }
 
 /// Recognizes `user:password`, but not the `1000:1000` of a user and a group.

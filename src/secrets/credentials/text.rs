@@ -805,6 +805,9 @@ mod tests {
         "password = os.getenv(\"A\", \"XXXX\")\nkeep",
         "echo \"XXXX\" | docker login --password-stdin\nkeep",
         "requirepass XXXX\nkeep",
+        "net user keep XXXX /add\nkeep",
+        "NET USER /keep \"keep keep\" \"XX XX\" /keep",
+        "net.exe user keep /keep XXXX\r\nkeep",
         "tailscale up --authkey=XXXX\nkeep",
         "git clone https://ghp_XX000000000000000000@keep",
     ];
@@ -841,6 +844,11 @@ mod tests {
             "token.actions.githubusercontent.com:sub: repo:acme/*",
             "=: é=é",
             "build Ab1Cd2Ef3Gh4",
+            "net user Administrator /active:yes && echo enabled",
+            "net user deploy /delete; echo deleted",
+            "net user deploy * /add",
+            "net user deploy %PASSWORD% /add",
+            "the net cost per user and month",
             "password = os.getenv(\"DB_PASSWORD\")",
         ];
         assert_eq!(texts.into_iter().filter(|text| shown(text) != *text).collect::<Vec<_>>(), [""; 0]);

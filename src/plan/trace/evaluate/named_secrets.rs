@@ -1,11 +1,12 @@
 //! Finds the values that are secret because of a name outside them: that of an output, or of a variable that supplies them.
 
 use crate::model::{ResourceChange, Section, TracedOrigin};
-use crate::secrets::{NameKind, is_distinctive};
+use crate::secrets::{NameKind, is_distinctive, with_meant_secrets};
 use json_diff::json::Document;
 use json_diff::path::{Path, Step};
 use resource_diff::rules::{Rules, Scope, Word};
 use resource_diff::syntax::cursor::Cursor;
+use std::rc::Rc;
 
 /// An output is judged like an attribute of its name.
 pub fn name_kind(change: &ResourceChange) -> NameKind {
@@ -13,10 +14,12 @@ pub fn name_kind(change: &ResourceChange) -> NameKind {
 }
 
 /// The parts of an output that `secret` rules match, if their paths start with its name.
-pub fn secrets_of_output(change: &ResourceChange, rules: &Rules) -> Vec<Path> {
+pub fn secrets_of_output(change: &ResourceChange, sides: [&Document; 2], rules: &Rc<Rules>) -> Vec<Path> {
     if change.section != Section::Output {
         return Vec::new();
     }
+
+    let rules = with_meant_secrets(Rc::clone(rules), sides, Some(&change.address));
     let name = [Step::Key(change.address.clone())];
     if rules.at(&Path(name.to_vec())).resolved.is_secret {
         return vec![Path::default()];

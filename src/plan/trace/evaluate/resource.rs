@@ -177,7 +177,7 @@ fn plan_metadata(
     plan: &Plan,
     change: &ResourceChange,
     documents: &Documents,
-    rules: &Rules,
+    rules: &Rc<Rules>,
     type_facts: Option<&TypeFacts>,
     effects: &DependencyEffects,
 ) -> PlanMetadata {
@@ -196,7 +196,8 @@ fn plan_metadata(
     let widens_marks = change.terraform.secrets_follow_moves && is_rematched;
     let marked =
         change.secrets.iter().map(|path| if widens_marks { path.with_wildcards() } else { path.clone() });
-    let mut secrets: Vec<Path> = marked.chain(sensitive).chain(secrets_of_output(change, rules)).collect();
+    let mut secrets: Vec<Path> =
+        marked.chain(sensitive).chain(secrets_of_output(change, sides, rules)).collect();
     let may_have_gaps = change.printed.is_redacted || documents.gaps.is_some();
     if may_have_gaps {
         secrets.extend(unnamed_secrets([&documents.old, &documents.new], &change.r#type, type_facts, rules));

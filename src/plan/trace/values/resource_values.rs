@@ -4,7 +4,7 @@ use crate::model::PairAttributes;
 use crate::plan::trace::ReviewedPlan;
 use crate::plan::trace::id::ChangeId;
 use crate::resource::{Documents, secret_paths};
-use crate::secrets::Masking;
+use crate::secrets::{Masking, with_meant_secrets};
 use json_diff::json::{Document, NodeId};
 use json_diff::path::Path;
 use resource_diff::rules::Rules;
@@ -37,9 +37,10 @@ impl ReviewedPlan {
     pub fn resource_values(&self, index: ChangeId) -> Option<ResourceValues> {
         let (change, documents) = (&self.changes()[index], self.documents(index)?);
         let paths = secret_paths(documents.pair(), &change.r#type, &change.secrets, false);
+        let rules = self.inputs.rules.rules(&change.address, &change.r#type, &[]);
         Some(ResourceValues {
             masking: Masking::new(&[], paths, Rc::clone(self.secret_texts()), &change.r#type),
-            rules: self.inputs.rules.rules(&change.address, &change.r#type, &[]),
+            rules: with_meant_secrets(rules, [&documents.old, &documents.new], None),
             documents,
         })
     }
