@@ -328,7 +328,7 @@ impl Comparison {
 
     fn of_compared(pair: Rc<ComparedPair>) -> Comparison {
         let (counts, verdict) = (pair.shown().outcome().counts, reported_verdict(&pair));
-        let resource = Resource { verdict, counts, ..pair.stated.outcome().clone() };
+        let resource = Resource { verdict, counts, update_body: None, ..pair.stated.outcome().clone() };
         let report = Report {
             identical: pair.stated.documents().identical,
             summary: summary(&[&resource]),

@@ -101,7 +101,7 @@ fn outcome(file: &Document, case: NodeId) -> Value {
         outcome["detailedDiff"] = json!(comparison.detailed_diff(resource.id));
         outcome["plain"] = json!(resource.plain.action);
         outcome["stated"] = json!(resource.happens);
-        outcome["updateBody"] = json!(resource.update_body);
+        outcome["updateBody"] = json!(comparison.update_body());
         let suggested = comparison.suggested(resource.id).unwrap();
         outcome["certain"] = json!(suggested.certain.action);
         outcome["likely"] = json!(suggested.likely.action);

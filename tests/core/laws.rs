@@ -160,7 +160,7 @@ proptest! {
         let [found, expected] = [&pair, &by_position].map(|pair| {
             let comparison = pair.compare_valid(&rules)?;
             let resource = comparison.report().resources[0].clone();
-            Some((resource.verdict, resource.plain, resource.update_body, comparison.detailed_diff(0)))
+            Some((resource.verdict, resource.plain, comparison.update_body(), comparison.detailed_diff(0)))
         });
         prop_assert_eq!(found, expected);
         pair.suggestions_keep_their_promise(&rules);

@@ -6,7 +6,7 @@ use whyreplace::schema::UnlistedKind;
 /// An accessor's output, for one resource if it takes one.
 pub type Accessor = fn(&Comparison, u32) -> String;
 
-pub const ACCESSORS: [(&str, Accessor); 47] = [
+pub const ACCESSORS: [(&str, Accessor); 48] = [
     ("decided_outcome", |comparison, _| format!("{:?}", comparison.decided_outcome())),
     ("object_names", |comparison, _| format!("{:?}", comparison.object_names())),
     ("object", |comparison, _| format!("{:?}", comparison.object(0).map(|object| object.findings(0)))),
@@ -30,6 +30,7 @@ pub const ACCESSORS: [(&str, Accessor); 47] = [
     ("object_name", |comparison, id| format!("{:?}", comparison.object_name(id))),
     ("diff_arguments", |comparison, id| format!("{:?}", comparison.diff_arguments(id))),
     ("changed_properties", |comparison, id| format!("{:?}", comparison.changed_properties(id))),
+    ("update_body", |comparison, _| format!("{:?}", comparison.update_body())),
     ("spellings", |comparison, id| format!("{:?}", comparison.spellings(id))),
     ("causes", |comparison, _| format!("{:?}", comparison.causes())),
     ("groups", |comparison, id| format!("{:?}", comparison.groups(id))),
