@@ -6,18 +6,18 @@
 //! | Stage | Files | Question |
 //! |---|---|---|
 //! | Find | `names`, `credentials`, `pulumi_outputs`, `rule_paths`, `state`, `unnamed` | Which values are secret? |
-//! | Collect | `guesses`, `counterparts`, `resource_names`, `settings`, `report_secrets` | Which of them does a report follow? |
+//! | Collect | `guesses`, `other_side`, `resource_names`, `settings`, `report_secrets` | Which of them does a report follow? |
 //! | Follow | `texts` | Where were they copied? |
 //! | Mask | `masking` | How much of a value can be shown? |
 //! | Redact | `addresses`, `tool_messages`, `tables`, `redact` | What must other text omit? |
 
 mod addresses;
-mod counterparts;
 mod credentials;
 mod guesses;
 mod masking;
 mod memo;
 mod names;
+mod other_side;
 mod pulumi_outputs;
 mod redact;
 mod report_secrets;

@@ -5,8 +5,8 @@
 //! bucket                   = "acme-20240611093012"   shown, because it names a resource
 //! ```
 
-use super::counterparts::scalar_text;
 use super::credentials::{generated_words, is_distinctive};
+use super::other_side::scalar_text;
 use crate::model::ATTRIBUTES;
 use json_diff::json::Needles;
 use resource_diff::syntax::cursor::Cursor;

@@ -115,7 +115,7 @@ impl EditedValues {
     }
 
     /// Adds each value that takes the place of one of the `secrets`, or gives way to one.
-    pub fn add_counterparts(&self, secrets: &mut SecretTexts) {
+    pub fn add_other_sides(&self, secrets: &mut SecretTexts) {
         if secrets.is_empty() {
             return;
         }
@@ -124,14 +124,14 @@ impl EditedValues {
         for EditedScalar { old, new, is_moved } in &self.0 {
             for (value, other) in [(old, new), (new, old)] {
                 if secrets.has(value) {
-                    add_counterpart(other, *is_moved && secrets.has_declared(value), &mut found);
+                    add_other_side(other, *is_moved && secrets.has_declared(value), &mut found);
                 }
             }
 
             let copies = if secrets.is_in(new) { secrets.copies(new) } else { Vec::new() };
             for earlier in copies.into_iter().filter_map(|copy| predecessor(old, new, copy)) {
                 if !new.contains(earlier) && !secrets.is_in(earlier) {
-                    add_counterpart(earlier, false, &mut found);
+                    add_other_side(earlier, false, &mut found);
                 }
             }
         }
@@ -153,13 +153,13 @@ fn add_beside_marker([old, new]: [Cursor; 2], is_moved: bool, secrets: &mut Secr
 
         let (document, node) = other.location();
         for text in document.descendants(node).filter_map(|node| scalar_text(Cursor::at(document, node))) {
-            add_counterpart(&text, is_moved, secrets);
+            add_other_side(&text, is_moved, secrets);
         }
     }
 }
 
 /// In a moved element, only its content can hide a declared secret's other side, so that counts as declared too.
-fn add_counterpart(text: &str, is_declared: bool, secrets: &mut SecretTexts) {
+fn add_other_side(text: &str, is_declared: bool, secrets: &mut SecretTexts) {
     if is_declared {
         secrets.add_text(text.as_bytes());
     } else if NameKind::Related.holds(text) {
