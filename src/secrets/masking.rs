@@ -363,7 +363,8 @@ impl Masking {
                 credentials.add_credential(&credential);
             }
         }
-        let copies = &|text: &str| [self.texts.copies(text), credentials.copies(text)].concat();
+        let copies =
+            &|text: &str| [self.texts.spellings.copies(text), credentials.spellings.copies(text)].concat();
 
         let mut old_secrets = BTreeSet::new();
         let mut texts = [None, None];
@@ -381,7 +382,7 @@ impl Masking {
 
             let rest = text.replace(REDACTED, "").replace(CHANGED, "");
             let has_only_placeholders = rest.len() < text.len() && !rest.contains(char::is_alphanumeric);
-            if has_only_placeholders || self.texts.is_in(&text) {
+            if has_only_placeholders || self.texts.spellings.is_in(&text) {
                 return None;
             }
             texts[side] = Some(text);

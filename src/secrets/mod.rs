@@ -6,8 +6,8 @@
 //! | Stage | Files | Question |
 //! |---|---|---|
 //! | Find | `names`, `credentials`, `pulumi_outputs`, `rule_paths`, `state`, `unnamed` | Which values are secret? |
-//! | Collect | `guesses`, `other_side`, `resource_names`, `settings`, `report_secrets` | Which of them does a report follow? |
-//! | Follow | `texts` | Where were they copied? |
+//! | Collect | `texts`, `guesses`, `other_side`, `resource_names`, `settings`, `report_secrets` | Which of them does a report follow? |
+//! | Follow | `spellings` | Where were they copied? |
 //! | Mask | `masking` | How much of a value can be shown? |
 //! | Redact | `addresses`, `tool_messages`, `tables`, `redact` | What must other text omit? |
 
@@ -24,6 +24,7 @@ mod report_secrets;
 mod resource_names;
 mod rule_paths;
 mod settings;
+mod spellings;
 mod state;
 mod tables;
 mod texts;

@@ -12,7 +12,8 @@
 
 use super::credentials::{decoded, is_base64};
 use super::names::NameKind;
-use super::texts::{SecretConfidence, SecretTexts, WHOLE};
+use super::spellings::{SecretConfidence, WHOLE};
+use super::texts::SecretTexts;
 use json_diff::diff::GAP;
 use json_diff::json::{NodeKind, are_same, equal_groups};
 use json_diff::kinds::ValueType;
@@ -109,8 +110,8 @@ impl EditedValues {
             self.0.push(edit);
         } else if edit.old.len().min(edit.new.len()) >= WHOLE {
             // Record both or neither, distinctive or not. Beside a placeholder, a row no longer recognizes the hashed value.
-            secrets.add_spellings(edit.old.as_bytes(), SecretConfidence::Likely);
-            secrets.add_spellings(edit.new.as_bytes(), SecretConfidence::Likely);
+            secrets.spellings.add(edit.old.as_bytes(), SecretConfidence::Likely);
+            secrets.spellings.add(edit.new.as_bytes(), SecretConfidence::Likely);
         }
     }
 
@@ -128,9 +129,10 @@ impl EditedValues {
                 }
             }
 
-            let copies = if secrets.is_in(new) { secrets.copies(new) } else { Vec::new() };
+            let copies =
+                if secrets.spellings.is_in(new) { secrets.spellings.copies(new) } else { Vec::new() };
             for earlier in copies.into_iter().filter_map(|copy| predecessor(old, new, copy)) {
-                if !new.contains(earlier) && !secrets.is_in(earlier) {
+                if !new.contains(earlier) && !secrets.spellings.is_in(earlier) {
                     add_other_side(earlier, false, &mut found);
                 }
             }

@@ -8,6 +8,7 @@
 use super::addresses::REDACTED;
 use super::credentials::credentials;
 use super::names::is_secret_name;
+use super::spellings::Spellings;
 use super::texts::SecretTexts;
 use std::ops::Range;
 
@@ -18,14 +19,14 @@ const MAX_NAME_LENGTH: usize = 100;
 
 /// Hides the credentials in a table, and the copies of every value that a plan's diff masks.
 pub struct TableRedactor {
-    secrets: SecretTexts,
+    secrets: Spellings,
     /// A line break can take the place of a space.
-    secrets_without_spaces: SecretTexts,
+    secrets_without_spaces: Spellings,
 }
 
 impl TableRedactor {
     pub fn new(secrets: &SecretTexts) -> TableRedactor {
-        let secrets = secrets.with_common();
+        let secrets = secrets.with_common().spellings;
         TableRedactor { secrets_without_spaces: secrets.without_whitespace(), secrets }
     }
 

@@ -49,7 +49,7 @@ fn without_short_secrets(mut text: &str, secrets: &SecretTexts) -> String {
     let mut shown = String::new();
     while let Some(first) = text.chars().next() {
         let is_inside_word = shown.ends_with(char::is_alphanumeric);
-        let length = if is_inside_word { None } else { secrets.short_word(text) };
+        let length = if is_inside_word { None } else { secrets.spellings.short_word(text) };
         let (start, rest) = text.split_at(length.unwrap_or(first.len_utf8()));
         shown.push_str(if length.is_some() { REDACTED } else { start });
         text = rest;
