@@ -30,6 +30,7 @@ mod tables;
 mod texts;
 mod tool_messages;
 mod unnamed;
+mod word_set;
 
 pub use credentials::{
     CredentialSearch, SecretEvidence, SecretList, credentials, credentials_in, decoded, first_word,

@@ -7,7 +7,7 @@ const PIPED: &str = "echo ";
 const ACCOUNT: &str = " user ";
 
 /// A word on a line, and the text after which the rest of that line holds a credential.
-const COMMANDS: [(&str, &str); 16] = [
+pub const COMMANDS: [(&str, &str); 16] = [
     ("curl", " -u "),
     ("curl", " --user "),
     ("login", " -p "),
@@ -25,6 +25,11 @@ const COMMANDS: [(&str, &str); 16] = [
     ("net.exe", "net.exe user "),
     ("NET", "NET USER "),
 ];
+
+/// A text has one of these if it has a command's credential.
+pub fn command_clues<'c>() -> impl Iterator<Item = &'c str> {
+    COMMANDS.into_iter().map(|(command, marker)| if marker.starts_with(command) { marker } else { command })
+}
 
 /// A command, and the column at which its credential starts.
 pub type CommandCredential = (&'static str, usize);

@@ -8,6 +8,9 @@ pub const MIN_LENGTH: usize = 10;
 /// Shorter words are not access tokens.
 pub const MIN_TOKEN: usize = 20;
 
+/// Shorter words are not decoded as Base64.
+pub const MIN_ENCODED: usize = 16;
+
 /// A credential that is shorter than this, and made of lowercase words, may be a name that occurs everywhere.
 const MIN_PHRASE: usize = 24;
 
@@ -30,7 +33,7 @@ pub fn looks_generated(text: &str) -> bool {
     !generated_words(text).is_empty() || runs.any(is_random)
 }
 
-pub fn is_base64(byte: u8) -> bool {
+pub const fn is_base64(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'/' | b'-' | b'_')
 }
 

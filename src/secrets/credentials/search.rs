@@ -1,10 +1,12 @@
 //! Finds the credentials and the copies of secrets in a value and in the documents embedded in it, and replaces them.
 
-use super::generated::{generated_words, is_base64};
+use super::clues::Clues;
+use super::generated::{MIN_ENCODED, generated_words, is_base64};
 use super::searched::SearchedValues;
 use super::text::{FoundCredential, credentials, is_plain_text};
 use crate::secrets::memo::TextMemo;
 use crate::secrets::names::NameKind;
+use json_diff::diagnostic::Span;
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
 use json_diff::pulumi_value;
 use resource_diff::normalize::{base64_decoded, is_empty};
@@ -14,9 +16,6 @@ use std::ops::Range;
 
 /// The nesting limit for embedded documents. Deeper ones are redacted.
 const MAX_DEPTH: u32 = 8;
-
-/// Shorter words are not decoded as Base64.
-const MIN_ENCODED: usize = 16;
 
 /// A line of Base64 that is at least this long may be continued on the next.
 const MIN_WRAPPED: usize = 40;
@@ -53,11 +52,19 @@ impl CredentialSearch<'_> {
         depth: u32,
         is_selected: ContainerTest,
     ) -> Option<String> {
+        // A copy of a secret needs no clue, and neither does a document near the depth limit.
+        let needs_clue = self.copies.is_none() && depth < MAX_DEPTH / 2;
+        let clues = needs_clue.then(|| Clues::of(Cursor::at(document, root)));
+        let is_clean = |span, kind: NameKind| {
+            !kind.is_secret() && clues.as_ref().is_some_and(|clues| !clues.are_in(span))
+        };
+
         let mut edits = Vec::new();
         let mut pending = vec![(root, kind)];
 
         while let Some((node, kind)) = pending.pop() {
             let replacement = match document.kind(node) {
+                _ if is_clean(document.span(node), kind) => None,
                 NodeKind::String if pulumi_value::is_unknown(document, node) => None,
                 NodeKind::Map | NodeKind::List if !is_selected(node, kind) => None,
                 _ if is_empty(document, node) => None,
@@ -70,6 +77,11 @@ impl CredentialSearch<'_> {
                 NodeKind::Map => {
                     for member in document.members(node) {
                         let key = document.str(member.key);
+                        let span = Span { end: document.span(member.value).end, ..document.span(member.key) };
+                        if is_clean(span, kind) && !NameKind::depends_on_siblings(&key) {
+                            continue;
+                        }
+
                         if let Some(key) = self.text(&key, depth) {
                             edits.push((document.span(member.key), json::quoted(&key)));
                         }
@@ -252,8 +264,11 @@ pub fn decoded(run: &str) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
+    use super::super::commands::COMMANDS;
+    use super::super::text::CREDENTIALS;
     use super::*;
     use proptest::prelude::*;
+    use proptest::test_runner::RngSeed;
     use resource_diff::normalize::base64_encoded;
     use serde_json::{Value, json};
 
@@ -318,6 +333,69 @@ mod tests {
             redacted(&json!({"secret_permissions": ["Purge"], "password": "", "secret": {"name": "a"}})),
             None
         );
+    }
+
+    /// What a search finds and shows. One for copies uses no clues, even if there are no copies.
+    fn searched_with(copies: Option<Copies>, json: &str) -> (Vec<(String, NameKind)>, Option<String>) {
+        let document = pulumi_value::read(json.into(), Limits::default()).unwrap();
+        let mut found = Vec::new();
+        let replace = &mut |credential: &str, kind| {
+            found.push((credential.to_owned(), kind));
+            "#"
+        };
+        let shown =
+            CredentialSearch { copies, replace }.redacted(&document, document.root(), NameKind::Plain);
+        (found, shown)
+    }
+
+    /// A line break is a clue by itself, so each line is a sample too.
+    fn samples() -> Vec<&'static str> {
+        CREDENTIALS.iter().flat_map(|text| text.lines().chain([*text])).collect()
+    }
+
+    #[test]
+    fn each_check_has_a_clue() {
+        let commands = COMMANDS.map(|(command, marker)| format!("{command} {marker}admin hunter2"));
+        for text in samples().into_iter().chain(commands.iter().map(String::as_str)) {
+            let json = json::quoted(text);
+            assert_eq!(searched_with(None, &json), searched_with(Some(&|_| Vec::new()), &json), "{text}");
+        }
+    }
+
+    const WORDS: &str = "name|value|insecure_value|kind|type|data|stringData|__provider|Secret|SecureString|DB_PW|\
+        authorization|credential|api-key|--token|--sas|\\[secret\\]|hunter2|a|é";
+
+    /// Any nesting of samples and words in objects, lists, JSON strings and Base64.
+    fn any_value() -> impl Strategy<Value = Value> {
+        let declared = json!({pulumi_value::signature::KEY: pulumi_value::signature::SECRET, "value": 1});
+        let leaf = prop_oneof![
+            2 => prop::sample::select(samples()).prop_map(Value::from),
+            6 => WORDS.prop_map(Value::from),
+            1 => Just(declared),
+        ];
+        leaf.prop_recursive(6, 16, 3, |inner| {
+            let encoded = |(value, before): (Value, String)| {
+                let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+                json!(before + &base64_encoded(text.as_bytes()))
+            };
+            prop_oneof![
+                prop::collection::vec(inner.clone(), 1..3).prop_map(Value::from),
+                prop::collection::vec((WORDS, inner.clone()), 1..4).prop_map(Value::from_iter),
+                inner.clone().prop_map(|value| json!(value.to_string())),
+                (inner, "([a-z]{0,20} )?").prop_map(encoded),
+            ]
+        })
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig { cases: 2000, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+        #[test]
+        fn the_clues_change_no_result(value in any_value(), is_escaped: bool) {
+            let json = value.to_string();
+            let json = if is_escaped { json.replace('w', r"\u0077").replace('/', r"\/") } else { json };
+            prop_assert_eq!(searched_with(None, &json), searched_with(Some(&|_| Vec::new()), &json));
+        }
     }
 
     proptest! {

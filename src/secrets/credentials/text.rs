@@ -5,7 +5,7 @@
 
 use super::commands::CommandScanner;
 use super::generated::{MIN_LENGTH, MIN_TOKEN, generated_words, looks_generated};
-use super::urls::url_passwords;
+use super::urls::{SCHEME_END, url_passwords};
 use super::yaml_block::{QUOTES, describes_secret, redacted_parts};
 use crate::secrets::names::{
     NameKind, is_reference, is_secret_data, is_secure_type, is_variable_name, is_variable_value,
@@ -40,6 +40,28 @@ const TOKEN_PREFIXES: [&str; 11] = [
     "hvs.",
     "eyJhbGci",
 ];
+
+/// The characters before a parameter of a URL.
+const PARAMETER_STARTS: [char; 2] = ['?', '&'];
+
+/// The parameters that hold a credential, and those that do if their value looks generated.
+const SIGNATURE_PARAMETERS: [&str; 4] = ["sig", "Signature", "X-Amz-Signature", "X-Goog-Signature"];
+const KEY_PARAMETERS: [&str; 2] = ["key", "code"];
+
+/// Ends the label of a PEM or PGP block.
+const PRIVATE_KEY: &str = "PRIVATE KEY";
+
+/// A text has one of these if it has a credential that no name or command gives away.
+pub fn text_clues() -> Vec<String> {
+    let mut clues = Vec::new();
+    for clue in TOKEN_PREFIXES.iter().chain(&[SCHEME_END, PRIVATE_KEY]) {
+        clues.push((*clue).to_owned());
+    }
+    for name in SIGNATURE_PARAMETERS.iter().chain(&KEY_PARAMETERS) {
+        clues.extend(PARAMETER_STARTS.map(|start| format!("{start}{name}")));
+    }
+    clues
+}
 
 /// A credential, and the kind of the name that gave it away.
 pub type FoundCredential = (Range<usize>, NameKind);
@@ -241,7 +263,7 @@ impl<'t> TextScanner<'t> {
             if is_token(word) {
                 self.tokens.push(line.start + at..line.start + at + length);
             }
-            if matches!(word, "key" | "code") && text[..at].ends_with(['?', '&']) {
+            if KEY_PARAMETERS.contains(&word) && text[..at].ends_with(PARAMETER_STARTS) {
                 self.read_parameter(line.start + at + length);
             }
 
@@ -278,8 +300,7 @@ impl<'t> TextScanner<'t> {
         let before = &self.text[..line.start + column];
         let after = &self.text[line.start + column + name.len()..];
 
-        let is_signature = before.ends_with(['?', '&'])
-            && ["sig", "Signature", "X-Amz-Signature", "X-Goog-Signature"].contains(&name);
+        let is_signature = before.ends_with(PARAMETER_STARTS) && SIGNATURE_PARAMETERS.contains(&name);
         let kind = if is_signature { NameKind::Credential } else { NameKind::of(name) };
         if kind >= NameKind::Header && self.named_lines.last() != Some(line) {
             self.named_lines.push(line.clone());
@@ -676,10 +697,10 @@ fn closing_quote(text: &str, mut at: usize, quote: &str) -> Option<usize> {
 /// Locates PEM and PGP private keys. One that lacks its first or last line extends to that end of the text.
 fn private_keys(text: &str) -> Vec<Range<usize>> {
     let (mut keys, mut open) = (Vec::new(), None);
-    if !json::contains(text, "PRIVATE KEY") {
+    if !json::contains(text, PRIVATE_KEY) {
         return keys;
     }
-    for (at, label) in text.match_indices("PRIVATE KEY") {
+    for (at, label) in text.match_indices(PRIVATE_KEY) {
         let Some(after) = text[at + label.len()..].trim_start_matches(" BLOCK").strip_prefix("-----") else {
             continue;
         };
@@ -695,6 +716,9 @@ fn private_keys(text: &str) -> Vec<Range<usize>> {
 }
 
 #[cfg(test)]
+pub use tests::CREDENTIALS;
+
+#[cfg(test)]
 mod tests {
     use super::*;
     use proptest::prelude::*;
@@ -707,7 +731,7 @@ mod tests {
     }
 
     /// `XX` marks each part of a credential, and `keep` what must stay readable.
-    const CREDENTIALS: &[&str] = &[
+    pub const CREDENTIALS: &[&str] = &[
         "keep\n-----BEGIN RSA PRIVATE KEY-----\nXX\nXX\n-----END RSA PRIVATE KEY-----\nkeep",
         "-----BEGIN PGP PRIVATE KEY BLOCK-----\n\nXX\nXX",
         "XX\n-----END PRIVATE KEY-----\nkeep",
@@ -805,6 +829,13 @@ mod tests {
         "password = os.getenv(\"A\", \"XXXX\")\nkeep",
         "echo \"XXXX\" | docker login --password-stdin\nkeep",
         "requirepass XXXX\nkeep",
+        "keep hvs.XX000000000000000000",
+        "keep?sig=XXXX",
+        "keep&X-Amz-Signature=XXXX",
+        "keep?code=XX1aXX2bXX3c",
+        "{type: SecureString, value: XXXX}",
+        "__provider=XXXX",
+        "stringData: XXXX",
         "net user keep XXXX /add\nkeep",
         "NET USER /keep \"keep keep\" \"XX XX\" /keep",
         "net.exe user keep /keep XXXX\r\nkeep",

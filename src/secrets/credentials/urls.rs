@@ -5,7 +5,7 @@ use crate::secrets::names::is_reference;
 use json_diff::json;
 use std::ops::Range;
 
-const SCHEME_END: &str = "://";
+pub const SCHEME_END: &str = "://";
 
 /// Locates the passwords in URLs, which may contain unescaped delimiters, and the keys of Slack webhooks. The ranges are in order.
 pub fn url_passwords(text: &str) -> Vec<Range<usize>> {
