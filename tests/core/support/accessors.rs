@@ -6,7 +6,7 @@ use whyreplace::schema::UnlistedKind;
 /// An accessor's output, for one resource if it takes one.
 pub type Accessor = fn(&Comparison, u32) -> String;
 
-pub const ACCESSORS: [(&str, Accessor); 48] = [
+pub const ACCESSORS: [(&str, Accessor); 49] = [
     ("decided_outcome", |comparison, _| format!("{:?}", comparison.decided_outcome())),
     ("object_names", |comparison, _| format!("{:?}", comparison.object_names())),
     ("object", |comparison, _| format!("{:?}", comparison.object(0).map(|object| object.findings(0)))),
@@ -55,6 +55,7 @@ pub const ACCESSORS: [(&str, Accessor); 48] = [
     ("grouping", |comparison, id| format!("{:?}", comparison.grouping(id))),
     ("conversation", |comparison, id| format!("{:?}", comparison.conversation(id))),
     ("impact", |comparison, id| format!("{:?}", comparison.impact(id))),
+    ("pair_impact", |comparison, _| format!("{:?}", [true, false].map(|each| comparison.pair_impact(each)))),
     ("fixes", |comparison, id| format!("{:?}", comparison.fixes(id))),
     ("primary_fixes", |comparison, id| format!("{:?}", comparison.primary_fixes(id))),
     ("settings", |comparison, id| {
