@@ -82,6 +82,11 @@ describe.each(Object.entries(planFormats("delete")).filter(([format]) => format 
   },
 );
 
+test("an indented plan after a cut diff is read", () => {
+  const plan = planFormats("delete")["Terraform text"]?.replace(/^/gm, "  ");
+  expect(resultOf(`${ofFile("main.tf", `@@ -1,90 +1,87 @@\n${BLOCK}`)}${plan}`)).toBe("failed");
+});
+
 test("a plan in the context of a whole diff is the content of a file", () => {
   const context =
     '   # a_b.c will be destroyed\n   - resource "a_b" "c" {\n Plan: 0 to add, 0 to change, 1 to destroy.\n';

@@ -99,18 +99,23 @@ pub fn outside_hunks(text: &str) -> Option<String> {
         return None;
     }
 
+    // A cut hunk of a file does not include its uncertain context. Any other hunk ends with its counts.
+    let lines = plain_lines(text);
+    let texts: Vec<&str> = lines.iter().map(|line| &*line.text).collect();
+    let is_content = file_content(&texts);
+
     let mut outside = String::new();
-    let mut has_hunk = false;
+    let mut has_hunk = is_content.contains(&true);
     let mut hunk: Option<OpenHunk> = None;
-    for line in plain_lines(text) {
-        if hunk.as_mut().is_some_and(|hunk| hunk.take(&line.text)) {
+    for (line, is_content) in texts.into_iter().zip(is_content) {
+        if is_content || hunk.as_mut().is_some_and(|hunk| hunk.take(line)) {
             continue;
         }
 
-        hunk = OpenHunk::after(&line.text);
+        hunk = OpenHunk::after(line);
         has_hunk |= hunk.is_some();
         if hunk.is_none() {
-            outside.extend([&line.text, "\n"]);
+            outside.extend([line, "\n"]);
         }
     }
     has_hunk.then_some(outside)
