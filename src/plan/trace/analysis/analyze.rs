@@ -28,6 +28,7 @@ use super::causal::causal_differences;
 use super::diagnosis::Diagnoser;
 use super::drift::Drift;
 use super::grouping::grouping_keys;
+use super::latest_values::reads_latest;
 use super::other_values::may_be_rewritten;
 use super::reassess::{is_generated, mark_moved_values, shared_doubt};
 use super::weak_evidence::{drop_weak_causes, is_replaced_by_option, without_unproven};
@@ -174,18 +175,13 @@ impl ReviewedPlan {
             let has_listed_drift =
                 drift.as_ref().is_some_and(|drift| drift.is_reverted(&difference, &documents.new, &asked));
 
-            let marker = change.tool.public_parameter;
-            let has_public_parameter = marker.is_some_and(|marker| {
-                value(&documents.old).is_some_and(|old| old.contains(marker) && !old.contains("${"))
-            });
-
             attributes.push(CausalAttribute {
                 reverts_drift: differs_from_state || has_listed_drift,
                 has_listed_drift,
                 may_be_rewritten: false,
                 other_name: other_name(reviewed, &difference, &recorded, &asked),
                 changes_each_run: changes_each_run(change, &difference),
-                reads_latest: difference.class == Classification::Unknown && has_public_parameter,
+                reads_latest: reads_latest(change, documents, &difference),
                 may_be_unedited: false,
                 is_masked: difference.site.is_none_or(|site| {
                     reviewed.explained.masking.reason(&reviewed.decision().sites.context(site)).is_some()
