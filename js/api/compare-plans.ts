@@ -121,7 +121,7 @@ function haveOtherObjects(old: PlainPlan, now: PlainPlan): boolean {
 
 /** Whether the old input shows an apply, or a resource that it creates exists in the new plan, without an import or move. */
 function wasApplied(old: PlainPlan, now: PlainPlan): boolean {
-  if (old.resources.some(isPast)) return true;
+  if (old.stacks.some(({ isApplied }) => isApplied) || old.resources.some(isPast)) return true;
   const isOwn = ({ previousAddress, happens }: Resource) =>
     previousAddress === null && happens?.action !== "import" && !happens?.reasons.includes("importing");
   const there = byObject(now);

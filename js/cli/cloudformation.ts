@@ -8,7 +8,6 @@ import { decodeText } from "../text/encoding.js";
 import { areTemplates } from "../tools/cloudformation/detect.js";
 import { type AssemblyStack, readAssembly } from "./cloud-assembly.js";
 import { UserError } from "./exit.js";
-import { printMessages } from "./terminal.js";
 
 /** The arguments of --old-parameter and --parameter. */
 export type ParameterFlags = readonly [old: readonly string[], now: readonly string[]];
@@ -55,22 +54,19 @@ export async function assemblyReport(
   );
 
   const [oldAssignments, newAssignments] = flags;
-  const stacks = pairStacks(old, now).map(([name, before, after]) => {
-    if (after === undefined)
-      printMessages([`note: stack ${name} is reported as deleted, but \`cdk deploy\` leaves it in place.`]);
-    return {
-      name,
-      displayName: name.endsWith(" (old)") ? undefined : (after ?? before)?.displayName,
-      old: before?.template ?? "{}",
-      now: after?.template ?? "{}",
-      oldParameters: valuesFor(name, oldAssignments),
-      parameters: { ...before?.environment, ...after?.environment, ...valuesFor(name, newAssignments) },
-      oldNestedTemplates: before?.nested,
-      nestedTemplates: after?.nested,
-      removesProtection: before?.isProtected === true && after?.isProtected === false,
-      ...(before?.tags && after?.tags && { oldTags: before.tags, tags: after.tags }),
-    };
-  });
+  const stacks = pairStacks(old, now).map(([name, before, after]) => ({
+    name,
+    displayName: name.endsWith(" (old)") ? undefined : (after ?? before)?.displayName,
+    isRemoved: after === undefined,
+    old: before?.template ?? "{}",
+    now: after?.template ?? "{}",
+    oldParameters: valuesFor(name, oldAssignments),
+    parameters: { ...before?.environment, ...after?.environment, ...valuesFor(name, newAssignments) },
+    oldNestedTemplates: before?.nested,
+    nestedTemplates: after?.nested,
+    removesProtection: before?.isProtected === true && after?.isProtected === false,
+    ...(before?.tags && after?.tags && { oldTags: before.tags, tags: after.tags }),
+  }));
   return reviewTemplateStacks(stacks, schemas, options);
 }
 

@@ -31,6 +31,14 @@ pub struct Stack {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(test, ts(as = "Option<bool>", optional))]
     pub has_twin: bool,
+    /// Present if the log goes on to apply the plan, or part of it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub is_applied: bool,
+    /// Present if only the old CDK app has it. Its resources count as deleted, although `cdk deploy` leaves it in place.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub is_removed: bool,
     /// The resource behind each value that it imports from another given stack.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, ts(as = "Option<Vec<ImportName>>", optional))]
@@ -72,6 +80,8 @@ impl Stack {
             omits_unchanged: false,
             in_truncated_log: false,
             has_twin: false,
+            is_applied: false,
+            is_removed: false,
             import_names: Vec::new(),
             exports_in_use: Vec::new(),
             removed_protections: Vec::new(),

@@ -146,6 +146,7 @@ impl<'p> StackPredictor<'p> {
         let name = if self.path.is_empty() { DEFAULT_STACK.to_owned() } else { self.path.join("/") };
         let stack = self.builder.stack(name, &PROFILE);
         self.builder.stacks[stack].display_name = self.display_name();
+        self.builder.stacks[stack].is_removed = self.input.context.is_removed;
 
         let reread = Template::disambiguate(templates, self.builder.limits);
         let written = [OLD, NEW].map(|side| reread[side].as_ref().unwrap_or(&templates[side]));

@@ -23,4 +23,6 @@ pub struct TemplateContext {
     pub removes_protection: bool,
     /// The CDK's name for a stack in a stage, such as `Prod/Web`.
     pub display_name: Option<String>,
+    /// Whether only the old app has the stack.
+    pub is_removed: bool,
 }

@@ -172,6 +172,7 @@ fn read_run<'t>(
     let from_banner = halves.iter().find_map(|half| half.stack);
     let stack = plan.add_stack(from_urn.as_deref().or(from_banner).or(stream_name), &PROFILE);
     plan.stacks[stack].omits_unchanged = !run.is_refresh();
+    plan.stacks[stack].is_applied = applied.is_some() && !run.is_refresh();
 
     let mut groups = group_steps(run);
     if let Some(applied) = applied {

@@ -109,6 +109,8 @@ pub struct PlanRun {
     place: Option<String>,
     /// Whether it asks for approval, or completes an apply. A plan without changes has no steps to show that.
     is_apply: bool,
+    /// Whether a step or the totals of an apply show a change.
+    has_applied: bool,
     has_failed: bool,
     /// Whether the heading above the actions was read.
     has_heading: bool,
@@ -337,8 +339,9 @@ impl<'p> RunTracker<'p> {
             StepPhase::Running => (action, 1),
             StepPhase::Ended => (action, run.ended.increment(action)),
         });
-        let mut counts = step.into_iter().chain(progress::applied_totals(line));
-        if counts.any(|(action, count)| count > *run.listed.of(action)) {
+        let counts: Vec<_> = step.into_iter().chain(progress::applied_totals(line)).collect();
+        run.has_applied |= counts.iter().any(|(_, count)| *count > 0);
+        if counts.into_iter().any(|(action, count)| count > *run.listed.of(action)) {
             run.stage = run.stage.max(RunStage::Refresh);
             run.mark_damaged("the log applies a change that it does not plan", span);
         }
@@ -410,6 +413,7 @@ impl<'p> RunTracker<'p> {
         stack.version = run.version;
         stack.complete = !run.is_targeted;
         stack.omits_unchanged = !run.is_targeted && !run.skips_configuration;
+        stack.is_applied = run.has_applied;
         if run.is_opentofu {
             stack.tool.cli = Some("tofu");
         }
