@@ -89,6 +89,38 @@ const CASES: Case[] = [
     state: { ...listed("z"), _inputKeys: { users: [null] } },
   },
   {
+    name: "a default that the service adds does not swap the passwords of a set",
+    rules: { users: "set" },
+    olds: applied(
+      {
+        users: [
+          { port: 1, password: "a" },
+          { tls: true, password: "b" },
+        ],
+      },
+      { users: [{ port: 1, tls: true }, { port: 1 }] },
+    ),
+    news: {
+      users: [
+        { port: 1, password: "a" },
+        { tls: true, password: "b" },
+      ],
+    },
+    action: "same",
+    state: {
+      users: [
+        { port: 1, tls: true, password: "b" },
+        { port: 1, password: "a" },
+      ],
+      _inputKeys: {
+        users: [
+          { tls: true, password: false },
+          { port: true, password: false },
+        ],
+      },
+    },
+  },
+  {
     name: "a refresh of an older state returns the response",
     olds: reread(stored({ a: 1, pin: "81" }), { a: 2 }),
     news: { a: 2 },
