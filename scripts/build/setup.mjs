@@ -1,5 +1,5 @@
-// Brings what `npm start` needs, and with --tests what `npm test` needs too. Says what it brings;
-// does and says nothing when all is there. With --require-browser, a missing browser is an error.
+// Installs the missing dependencies of `npm start`, and with --tests those of `npm test`, and logs each.
+// With --require-browser, a missing browser is an error.
 
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -69,7 +69,7 @@ function ensureNpmPackages() {
   runQuietly(program, [...first, "ci", ...overrides, "--ignore-scripts", "--no-audit", "--no-fund"]);
 }
 
-/** npm writes what it installed in the form of the lock file: the two must agree. */
+/** Compares the lock file with npm's record of the installed packages, which has the same format. */
 function areNpmPackagesInstalled() {
   const installedFile = join(root, "node_modules", ".package-lock.json");
   if (!existsSync(installedFile)) return false;
