@@ -13,6 +13,7 @@ import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { compare as patch } from "fast-json-patch/index.mjs";
+import { loadAll } from "js-yaml";
 import { create } from "jsondiffpatch";
 import microdiff from "microdiff";
 import { benchmarkCli, pairCli } from "./cli.mjs";
@@ -21,6 +22,7 @@ import { benchmarkDiff } from "./diff.mjs";
 import { medians, peakMemory, printPeakMemory, printRow } from "./measure.mjs";
 import { cpuTime, loadBuild, minimums, printPair } from "./paired.mjs";
 import { PLANS } from "./plan-data.mjs";
+import { apiPairs, HAS_RECORDINGS, manifestFiles } from "./recorded.mjs";
 import { benchmarkStack, STACK_ROW } from "./stack.mjs";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
@@ -67,6 +69,11 @@ const DIFFERS = differs(JSON.parse);
 const OTHERS = { ...PARSE, ...DIFFERS };
 const NAMES = Object.keys({ ...WHYREPLACE, ...OTHERS });
 
+const RECORDED_ROWS = [
+  ["recorded API pairs", recordedPairs],
+  ["two recorded files of manifests", recordedManifests],
+];
+
 /** Each row returns its inputs, our engines with their expected answer, and the other engines. */
 const ROWS = [
   ["1,000 calls of 1 KB, 1 % changed", () => calls(100)],
@@ -88,6 +95,7 @@ const ROWS = [
   ...Object.keys(PLANS)
     .filter((tool) => PLANS[tool].json === undefined)
     .map((tool) => [`${tool} plan, all replaced`, () => plan(PLANS[tool]), GOALS[tool]]),
+  ...(HAS_RECORDINGS ? RECORDED_ROWS : []),
 ];
 
 const { values: options, positionals } = parseArgs({
@@ -97,6 +105,9 @@ const { values: options, positionals } = parseArgs({
 const [wanted = ""] = positionals;
 const rows = ROWS.filter(([what]) => what.includes(wanted));
 const wantsMemory = ["", "memory"].includes(wanted);
+
+if (!HAS_RECORDINGS && options["memory-of"] === undefined)
+  console.log("Skipping the recorded inputs: WHYREPLACE_CORPUS is not set.");
 
 if (options["memory-of"] !== undefined) await runOnce(options["memory-of"], ...positionals);
 else if (options.against !== undefined) await againstBuild(resolve(options.against));
@@ -123,6 +134,10 @@ async function againstBuild(otherRoot) {
   printRow("least CPU time", "this build", otherRoot, "ratio");
   for (const [what, prepare] of rows) {
     const row = prepare(builds[0]);
+    if (row.calls && !(row.calls in builds[1])) {
+      printRow(what, `the other build has no ${row.calls}`);
+      continue;
+    }
     const engines = builds.map((build) => checkedEngines(row, build));
     for (const name of Object.keys(row.ours)) {
       const measurements = engines.map((each) => () => cpuTime(task(each[name], row.inputs)));
@@ -202,6 +217,40 @@ function exports(build, size, isSmall) {
   assert.deepEqual(found, [expected.format, expected.resources]);
   const ours = { whyreplace: engine(verdicts), "whyreplace, everything": engine(everything) };
   return { inputs: [[old, now]], ours, expected: [expected.updates, expected.differences], others: OTHERS };
+}
+
+/** Each response differs from its request if microdiff finds a difference. */
+function recordedPairs() {
+  const inputs = apiPairs();
+  const differing = inputs.filter((texts) => DIFFERS.microdiff(...texts).length > 0).length;
+  const engine =
+    (parts) =>
+    ({ compare }) =>
+    (old, now) =>
+      read(compare(old, now), (report) => [1, parts(report)[0]]);
+  const ours = { whyreplace: engine(verdicts), "whyreplace, everything": engine(everything) };
+  return { inputs, ours, expected: [inputs.length, differing], others: OTHERS };
+}
+
+/** The libraries get the documents from js-yaml, by kind and name. */
+function recordedManifests() {
+  const { old, now } = manifestFiles();
+  const byName = (text) =>
+    Object.fromEntries(
+      loadAll(text, null, { json: true }).map((each) => [`${each?.kind} ${each?.metadata?.name}`, each]),
+    );
+  const engine =
+    (parts) =>
+    ({ compareManifests }) =>
+    (old, now) =>
+      read(compareManifests(old, now), (report) => [report.verdict.changes ? 1 : 0, parts(report)]);
+  const ours = {
+    whyreplace: engine(() => 1),
+    "whyreplace, everything": engine(({ objects }) =>
+      Math.sign(objects.flatMap(({ report }) => report.findings).length),
+    ),
+  };
+  return { inputs: [[old, now]], ours, expected: [1, 1], others: differs(byName), calls: "compareManifests" };
 }
 
 function sums(answers) {
