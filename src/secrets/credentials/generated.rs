@@ -15,7 +15,7 @@ pub const MIN_ENCODED: usize = 16;
 const MIN_PHRASE: usize = 24;
 
 /// A shorter credential may be a name, whatever it is made of.
-pub const MIN_DISTINCTIVE: usize = 8;
+const MIN_DISTINCTIVE: usize = 8;
 
 /// Whether a credential is unlikely to occur elsewhere as an ordinary name.
 pub fn is_distinctive(text: &str) -> bool {

@@ -126,3 +126,9 @@ test("reading a withheld value of changedProperties throws, and an absent side i
   expect({ ...entry("api_key") }).toStrictEqual(listed);
   expect(JSON.parse(JSON.stringify(changedProperties))).toContainEqual(listed);
 });
+
+test("the verdict of a replacement hides a key that repeats a guessed secret", () => {
+  const side = (value: number) => ({ password: "Zq7hunterPassX", Zq7hunterPassX: value });
+  const { verdict } = whyreplace.compare(side(1), side(2), { rules: { "*": { "*": "immutable" } } });
+  expect(verdict.replaces).toEqual(["(secret)"]);
+});
