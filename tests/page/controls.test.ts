@@ -185,3 +185,24 @@ test("only Pulumi's own key has no menu", async () => {
   expect(await shown.mutability("dns__provider").count()).toBe(1);
   expect(await shown.mutability("__provider").count()).toBe(0);
 });
+
+test("each control of a row changes only its own keywords", async () => {
+  await site.page();
+  await shown.compare('{"conn": "horse"}', '{"conn": "staple"}', '{"*": {"conn": ["secret", "default(1)"]}}');
+  const keywords = async () => [JSON.parse(await shown.rules())["*"].conn].flat().sort();
+  const row = shown.row("conn");
+
+  await shown.after(() => shown.setCost("conn", "immutable"));
+  await shown.after(() => shown.compareAs("conn", "trim"));
+  await shown.after(() => row.getByRole("combobox", { name: "Scope" }).selectOption("write-only"));
+  expect(await keywords()).toEqual(["default(1)", "immutable", "secret", "trim", "write-only"]);
+  expect(await row.innerText()).not.toContain("horse");
+
+  await shown.after(() => row.getByRole("checkbox", { name: "Secret" }).click());
+  await shown.after(() => shown.setCost("conn", "mutable"));
+  expect(await keywords()).toEqual(["default(1)", "mutable", "trim", "write-only"]);
+
+  await shown.after(() => row.getByRole("checkbox", { name: "Secret" }).click());
+  await shown.after(() => shown.setCost("conn", ""));
+  expect(await keywords()).toEqual(["default(1)", "secret", "trim", "write-only"]);
+});

@@ -7,7 +7,7 @@ import { inputValue } from "../ui/fields.js";
 import type { View } from "../ui/text.js";
 import type { RuleEditor } from "./controller.js";
 
-const isMatching = (keyword: string): boolean => /^(?:keyed\(|set$)/.test(keyword);
+export const isMatching = (keyword: string): boolean => /^(?:keyed\(|set$)/.test(keyword);
 
 /** A key that is not a plain word is quoted. */
 const keyedBy = (key: string): string => `keyed(${/^[A-Za-z_]\w*$/.test(key) ? key : JSON.stringify(key)})`;
