@@ -11,8 +11,8 @@
 //! judged apart. A rule that is disabled, or that only moves objects or deletes markers or incomplete uploads, expires nothing.
 
 use super::attributes::{BlockSettings, ResourceSettings, Setting};
-use crate::providers::quirks::matches_glob;
 use json_diff::diff::Side;
+use json_diff::glob::matches_glob;
 
 /// The objects that a rule deletes.
 #[derive(Clone, Copy, PartialEq, Eq)]

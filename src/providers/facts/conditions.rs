@@ -3,7 +3,7 @@
 //! Tests have three results: `None` means that the documents do not show the answer.
 
 use super::table::{Attribute, Trait, TypeFacts};
-use crate::providers::quirks::matches_glob;
+use json_diff::glob::matches_glob;
 use json_diff::json::{Decimal, NodeKind};
 use json_diff::path::{Path, Step};
 use resource_diff::syntax::cursor::Cursor;

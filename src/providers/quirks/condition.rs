@@ -1,7 +1,8 @@
 //! Conditions on a resource's other attributes, such as `{"type": ["CNAME", "NS"]}`.
 
-use super::names::{fold_name, matches_glob};
+use super::names::fold_name;
 use crate::model::{ResourceSide, Seen};
+use json_diff::glob::matches_glob;
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
 use serde::Deserialize;

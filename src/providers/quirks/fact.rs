@@ -1,12 +1,13 @@
 //! One entry of the knowledge base.
 
 use super::condition::AttributeConditions;
-use super::names::{PathGlob, matches_glob};
+use super::names::PathGlob;
 use super::notation::ValueNotation;
 use super::type_names::{TypeNames, fold_type};
 use crate::model::ResourceSide;
 use crate::schema::{Cause, Evidence};
 use json_diff::diff::DocumentRefs;
+use json_diff::glob::matches_glob;
 use resource_diff::rules::Term;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer};

@@ -6,8 +6,9 @@ use super::facts::{
 };
 use super::spelling::name_hash;
 use crate::model::ToolProfile;
-use crate::providers::quirks::{TOOLS, TypeNames, fold_type, matches_glob};
+use crate::providers::quirks::{TOOLS, TypeNames, fold_type};
 use crate::schema::{Ending, HoldsData, Stake};
+use json_diff::glob::matches_glob;
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;

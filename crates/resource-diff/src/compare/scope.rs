@@ -4,6 +4,7 @@ use super::old_role::OldRole;
 use crate::normalize::{self, NormalValue};
 use crate::rules::{ResolvedRules, Rule, RuleState, Rules, Scope, Term, Word, equalities};
 use json_diff::diff::{DiffSite, DocumentPairs, NodePair, PathTree, Side};
+use json_diff::glob::matches_glob;
 use json_diff::json::{Document, Member, NodeId, NodeKind};
 use json_diff::kinds::ChangeKind;
 use json_diff::path::{Literal, Step};
@@ -209,19 +210,7 @@ fn are_equal<'d>(terms: &[Term], value: Scalar<'d>, argument: Scalar<'d>) -> boo
 
 /// Whether a key matches a glob argument, in which `*` matches any characters.
 fn matches_any(term: &Term, key: &str) -> bool {
-    term.arguments.iter().any(|argument| matches!(argument, Literal::Text(glob) if is_match(glob, key)))
-}
-
-fn is_match(glob: &str, text: &str) -> bool {
-    let mut parts = glob.split('*');
-    let first = parts.next().unwrap_or_default();
-    let Some(mut rest) = text.strip_prefix(first) else { return false };
-    let Some(last) = parts.next_back() else { return rest.is_empty() };
-    for part in parts {
-        let Some((_, after)) = rest.split_once(part) else { return false };
-        rest = after;
-    }
-    rest.ends_with(last)
+    term.arguments.iter().any(|argument| matches!(argument, Literal::Text(glob) if matches_glob(glob, key)))
 }
 
 /// Whether a site is a member of objects that both have a content hash, and is not the hash.
@@ -236,28 +225,4 @@ fn has_hash_beside(pairs: &DocumentPairs, paths: &PathTree, site: DiffSite) -> b
     paths.last_key(pairs, site.path).is_some_and(|key| key != HASH)
         && has_hash(Side::Old, values.old)
         && has_hash(Side::New, values.new)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn globs() {
-        let table = [
-            ("aws:*", "aws:x", true),
-            ("aws:*", "aws:", true),
-            ("aws:*", "awsx", false),
-            ("*", "", true),
-            ("a*b*c", "a-b-c", true),
-            ("a*b*c", "a-c-b", false),
-            ("a*a", "a", false),
-            ("a", "a", true),
-            ("a", "ab", false),
-            ("*.io/x", "k8s.io/x", true),
-        ];
-        for (glob, text, expected) in table {
-            assert_eq!(is_match(glob, text), expected, "{glob} {text}");
-        }
-    }
 }

@@ -7,9 +7,9 @@ use crate::plan::advice::attributes::{ChangedAttributes, Selection, has_mask};
 use crate::plan::advice::situation::{Advice, Situation, ValueSource};
 use crate::plan::advice::subject::Subject;
 use crate::plan::trace::{CausalAttribute, Diagnosis};
-use crate::providers::quirks::matches_glob;
 use crate::schema::{Classification, Event};
 use crate::secrets::Masking;
+use json_diff::glob::matches_glob;
 use json_diff::json::Document;
 use json_diff::path::Step;
 

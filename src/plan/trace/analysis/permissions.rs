@@ -3,7 +3,8 @@
 use super::policy::{is_broad_action, is_policy};
 use super::ranges::open_ranges;
 use crate::model::ATTRIBUTES;
-use crate::providers::quirks::{fold_name, matches_glob};
+use crate::providers::quirks::fold_name;
+use json_diff::glob::matches_glob;
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
 use json_diff::sort::Order;
 use resource_diff::syntax::cursor::Cursor;

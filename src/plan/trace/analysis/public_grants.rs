@@ -2,7 +2,8 @@
 
 use super::permissions::is_deny_rule;
 use crate::model::ATTRIBUTES;
-use crate::providers::quirks::{fold_name, matches_glob};
+use crate::providers::quirks::fold_name;
+use json_diff::glob::matches_glob;
 use json_diff::json::{self, Limits};
 use resource_diff::syntax::cursor::Cursor;
 use resource_diff::syntax::embedded::holds_json;
