@@ -2,8 +2,8 @@
 
 import { checkObject } from "../bridge/arguments.js";
 import { encoded, rereadableLength } from "../bridge/documents.js";
+import { encoderState } from "../bridge/encoder-state.js";
 import { Handle } from "../bridge/handle.js";
-import { liveValues } from "../bridge/live-values.js";
 import { buffer, call, optionBuffers } from "../bridge/module.js";
 import { checkFields } from "../bridge/option-checks.js";
 import { checkedOptions, OPTIONS } from "../bridge/options.js";
@@ -32,8 +32,8 @@ export function compareManifests(old: JsonInput, now: JsonInput, options: Manife
   checkObject(options, "options");
   checkFields(options, { facts, rules, oldIs, reveal, limits }, "option");
 
-  const live = liveValues();
-  const [oldText, newText] = [encoded(old, "old", live), encoded(now, "new", live)];
+  const encoder = encoderState();
+  const [oldText, newText] = [encoded(old, "old", encoder), encoded(now, "new", encoder)];
   const given = checkedOptions(options);
 
   const read = () =>
@@ -42,5 +42,5 @@ export function compareManifests(old: JsonInput, now: JsonInput, options: Manife
       return ComparisonHandle.ofManifests(buffer(oldText), buffer(newText), rulesBuffer, others);
     });
   const handle = new Handle(read, rereadableLength([oldText, newText, ...given]));
-  return withObjects(comparisonOf(handle, live, options));
+  return withObjects(comparisonOf(handle, encoder, options));
 }

@@ -7,8 +7,8 @@ import {
   rereadableLength,
 } from "../bridge/documents.js";
 import { encodePair } from "../bridge/encode-pair.js";
+import { encoderState } from "../bridge/encoder-state.js";
 import { Handle } from "../bridge/handle.js";
-import { liveValues } from "../bridge/live-values.js";
 import { holdsMarker } from "../bridge/markers.js";
 import { buffer, call, optionBuffers } from "../bridge/module.js";
 import { checkedOptions } from "../bridge/options.js";
@@ -32,9 +32,9 @@ export function compareDocuments(
   now: JsonInput | null,
   options?: Options,
 ): Comparison {
-  const live = liveValues(options);
-  const { oldText, newText, oldData } = encodePair(old, now, live, ignoredInPair(options));
-  const given = checkedOptions(options, false, live);
+  const encoder = encoderState(options);
+  const { oldText, newText, oldData } = encodePair(old, now, encoder, ignoredInPair(options));
+  const given = checkedOptions(options, false, encoder);
 
   // The core compares the documents only when a field of the result needs it.
   const [isOldObject, isNewObject] = [isObjectInput(old), isObjectInput(now)];
@@ -55,11 +55,11 @@ export function compareDocuments(
   // never count as identical.
   const hasSameText = oldData !== undefined && isNewObject && oldText === newText;
   const isIdentical = hasSameText && !holdsMarker(oldText as string);
-  if (!isIdentical || !isSimple(options, given)) return comparisonOf(handle, live, options);
+  if (!isIdentical || !isSimple(options, given)) return comparisonOf(handle, encoder, options);
 
   const [rules] = given;
   const knownResult = identicalRow(handle, rules, shapeOf(oldData, options));
-  return comparisonOf(handle, live, options, knownResult);
+  return comparisonOf(handle, encoder, options, knownResult);
 }
 
 /** Whether the options allow a cached result for identical objects. */

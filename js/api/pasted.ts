@@ -7,8 +7,8 @@ import {
   type OptionDocuments,
   rereadableLength,
 } from "../bridge/documents.js";
+import { encoderState } from "../bridge/encoder-state.js";
 import { Handle } from "../bridge/handle.js";
-import { liveValues } from "../bridge/live-values.js";
 import { buffer, call, optionBuffers } from "../bridge/module.js";
 import { checkedOptions } from "../bridge/options.js";
 import { comparisonOf, withObjects } from "../lazy/reports.js";
@@ -39,7 +39,7 @@ export function compareDiff(diff: EncodedDocument, options: Options): Comparison
   const read = () =>
     call(({ ComparisonHandle }) => ComparisonHandle.ofDiff(buffer(text), ...optionBuffers(given)));
   const handle = new Handle(read, rereadableLength([text, ...given]));
-  return withObjects(comparisonOf(handle, liveValues(options), options));
+  return withObjects(comparisonOf(handle, encoderState(options), options));
 }
 
 /**
@@ -62,5 +62,5 @@ export function comparePasted(
       ComparisonHandle.ofPasted(buffer(oldText), buffer(newText), ...optionBuffers(given)),
     );
   const handle = new Handle(read, rereadableLength([oldText, newText, ...given]));
-  return withObjects(comparisonOf(handle, liveValues(options), options));
+  return withObjects(comparisonOf(handle, encoderState(options), options));
 }

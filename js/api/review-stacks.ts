@@ -1,5 +1,5 @@
 import { encoded } from "../bridge/documents.js";
-import { liveValues } from "../bridge/live-values.js";
+import { encoderState } from "../bridge/encoder-state.js";
 import { buffer } from "../bridge/module.js";
 import type { JsonInput, PlanOptions } from "../model/options.js";
 import type { Plan } from "../model/report.js";
@@ -22,14 +22,14 @@ export function reviewStacks(inputs: readonly StackInput[], options?: PlanOption
   if (!Array.isArray(inputs) || inputs.length === 0)
     throw new TypeError("inputs must be a non-empty array of { name, input }");
   const names = new Set<string>();
-  const live = liveValues(options);
+  const encoder = encoderState(options);
   const texts = Array.from(inputs, ({ name, input }: StackInput, index) => {
     if (typeof name !== "string" || name === "" || names.has(name))
       throw new TypeError(`inputs[${index}].name must be a unique, non-empty string`);
     names.add(name);
-    return encoded(input, `inputs[${index}].input`, live);
+    return encoded(input, `inputs[${index}].input`, encoder);
   });
   const read: PlanSource = ({ ComparisonHandle }, ...rest) =>
     ComparisonHandle.reviewStacks([...names], Uint32Array.from(texts, buffer), ...rest);
-  return planFrom(texts, read, options, live);
+  return planFrom(texts, read, options, encoder);
 }

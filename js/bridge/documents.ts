@@ -1,7 +1,7 @@
 // Validates and encodes documents for the WebAssembly module.
 
 import { type Ignored, jsonText, kindOf } from "./encode.js";
-import type { LiveValues } from "./live-values.js";
+import type { EncoderState } from "./encoder-state.js";
 
 /** A document encoded for the WebAssembly module. */
 export type EncodedDocument = string | Uint8Array;
@@ -36,11 +36,16 @@ export type OptionDocuments = readonly [
  *
  * @throws TypeError if a value cannot be represented in JSON.
  */
-export function encoded(input: unknown, name: string, live?: LiveValues, ignored?: Ignored): EncodedDocument {
+export function encoded(
+  input: unknown,
+  name: string,
+  encoder?: EncoderState,
+  ignored?: Ignored,
+): EncodedDocument {
   if (typeof input === "string") return input;
   if (input instanceof Uint8Array) return input.length <= SHORT ? new Uint8Array(input) : input;
   if (input instanceof ArrayBuffer) return encoded(new Uint8Array(input), name);
-  if (typeof input === "object" && input !== null) return jsonText(input, name, live, ignored);
+  if (typeof input === "object" && input !== null) return jsonText(input, name, encoder, ignored);
   throw new TypeError(`${name} must be JSON text, bytes or an object, not ${kindOf(input)}`);
 }
 
@@ -48,17 +53,17 @@ export function encoded(input: unknown, name: string, live?: LiveValues, ignored
 export function encodedSide(
   input: unknown,
   name: string,
-  live?: LiveValues,
+  encoder?: EncoderState,
   ignored?: Ignored,
 ): EncodedDocument {
   if (input === undefined)
     throw new TypeError(`${name} is undefined: pass null for a resource that does not exist`);
-  return input === null ? "null" : encoded(input, name, live, ignored);
+  return input === null ? "null" : encoded(input, name, encoder, ignored);
 }
 
 /** Encodes a plan, or a tool's list of resources. */
-export function encodedPlan(plan: unknown, live: LiveValues, ignored?: Ignored): EncodedDocument {
-  return encoded(Array.isArray(plan) ? plan.map(withBothSides) : plan, "plan", live, ignored);
+export function encodedPlan(plan: unknown, encoder: EncoderState, ignored?: Ignored): EncodedDocument {
+  return encoded(Array.isArray(plan) ? plan.map(withBothSides) : plan, "plan", encoder, ignored);
 }
 
 /** A resource of a list, in which a side that is undefined is one that is not there: JSON would leave it out. */
@@ -72,7 +77,7 @@ function withBothSides(resource: unknown): unknown {
     : { ...resource, ...Object.fromEntries(missing.map((side) => [side, null])) };
 }
 
-/** Whether a document is a live value rather than text or bytes. */
+/** Whether a document is a JavaScript value rather than text or bytes. */
 export const isObjectInput = (input: unknown): boolean =>
   typeof input === "object" &&
   input !== null &&

@@ -2,7 +2,7 @@
 
 import { type EncodedDocument, encodedSide } from "./documents.js";
 import { type Ignored, isPlainData, isPlainObject } from "./encode.js";
-import type { LiveValues } from "./live-values.js";
+import type { EncoderState } from "./encoder-state.js";
 import { compareData, hasSameText, type Likeness } from "./same-data.js";
 
 export interface EncodedPair {
@@ -13,7 +13,7 @@ export interface EncodedPair {
 }
 
 /** Compares two documents as plain data. With a replacer, or unless both are objects, they are "not-data". */
-export function likenessOf(old: unknown, now: unknown, replacer: LiveValues["replacer"]): Likeness {
+export function likenessOf(old: unknown, now: unknown, replacer: EncoderState["replacer"]): Likeness {
   const arePlain = replacer === undefined && isPlainObject(old) && isPlainObject(now);
   return arePlain ? compareData(old, now) : "not-data";
 }
@@ -25,11 +25,11 @@ export function likenessOf(old: unknown, now: unknown, replacer: LiveValues["rep
 export function encodePair(
   old: unknown,
   now: unknown,
-  live: LiveValues,
+  encoder: EncoderState,
   ignored: Ignored,
-  likeness = likenessOf(old, now, live.replacer),
+  likeness = likenessOf(old, now, encoder.replacer),
 ): EncodedPair {
-  const oldObject = live.replacer === undefined && isPlainObject(old) ? old : undefined;
+  const oldObject = encoder.replacer === undefined && isPlainObject(old) ? old : undefined;
   if (likeness !== "not-data") {
     const oldText = JSON.stringify(old);
     return { oldText, newText: hasSameText(likeness) ? oldText : JSON.stringify(now), oldData: oldObject };
@@ -38,8 +38,8 @@ export function encodePair(
   // At least one side needs the general encoder.
   const oldData = oldObject && isPlainData(oldObject) ? oldObject : undefined;
   return {
-    oldText: oldData ? JSON.stringify(oldData) : encodedSide(old, "old", live, ignored),
-    newText: encodedSide(now, "new", live, ignored),
+    oldText: oldData ? JSON.stringify(oldData) : encodedSide(old, "old", encoder, ignored),
+    newText: encodedSide(now, "new", encoder, ignored),
     oldData,
   };
 }

@@ -30,6 +30,6 @@ export interface StreamPairing {
   isLive: boolean;
 }
 
-/** Null unless a live comparison is of two streams, or of two lone manifests. */
+/** Null unless a comparison has a handle, and is of two streams, or of two lone manifests. */
 export const pairingOf = (comparison: Comparison): StreamPairing | null =>
   handleOf(comparison).use((held) => held.streamPairing()) as StreamPairing | null;

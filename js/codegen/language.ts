@@ -37,7 +37,7 @@ export interface Language {
   comment: string;
   indent: string;
   /** The separator between functions. */
-  gap: string;
+  sectionBreak: string;
   braces: readonly [open: string, close: string];
   /** The character after an identifier that is a label, such as an object key or a keyword argument. */
   label: string;

@@ -2,8 +2,8 @@
 
 import { type Ignored, jsonText, UNWRAP } from "../bridge/encode.js";
 import { encodePair, likenessOf } from "../bridge/encode-pair.js";
+import { encoderState, unwrapSecrets } from "../bridge/encoder-state.js";
 import { isIgnored, missingKeyTest, type PathTest, type SampleTest } from "../bridge/ignored.js";
-import { liveValues, unwrapSecrets } from "../bridge/live-values.js";
 import type { Likeness } from "../bridge/same-data.js";
 import { checkDocument, checkOptions } from "./arguments.js";
 import { runtime } from "./module.js";
@@ -64,9 +64,9 @@ function decideInModule(old: object, now: object, options: DiffOptions, likeness
 
 /** Encodes as `compare` does, but throws where that reports hidden state. */
 function encodeAll(old: object, now: object, options: DiffOptions, likeness: Likeness) {
-  const values = liveValues(options);
+  const encoder = encoderState(options);
   const ignored: Ignored = { depth: 1, has: (steps) => isIgnored(steps, sampleTest(options)) };
-  const { oldText, newText } = encodePair(old, now, values, ignored, likeness);
+  const { oldText, newText } = encodePair(old, now, encoder, ignored, likeness);
 
   const response = (name: "live" | "liveAfterApply") => {
     const document = options[name];
@@ -77,11 +77,11 @@ function encodeAll(old: object, now: object, options: DiffOptions, likeness: Lik
       lacksKey ??= missingKeyTest(JSON.parse(newText as string, unwrapSecrets));
       return lacksKey(steps) || ignored.has(steps, path);
     };
-    return jsonText(document, name, values, { depth: 1, has });
+    return jsonText(document, name, encoder, { depth: 1, has });
   };
   const texts = { oldText, newText, liveText: response("live"), afterApplyText: response("liveAfterApply") };
 
-  const hidden = values.warnings[0];
+  const hidden = encoder.warnings[0];
   if (hidden !== undefined) {
     const name = hidden.document === "plan" ? "a response" : hidden.document;
     throw new TypeError(`${name}: ${hidden.message}; ${UNWRAP}`);

@@ -1,4 +1,4 @@
-// Removes the source ranges of hidden values, which reveal their length. A live report keeps them, to mark the values in an editor.
+// Removes the source ranges of hidden values, which reveal their length. A report with a handle keeps them, to mark the values in an editor.
 
 import type { ShownValue } from "../generated/types.js";
 import type { ComparedResource } from "./report.js";

@@ -1,4 +1,4 @@
-// Marks a live value as sensitive.
+// Marks a value in the caller's object as sensitive.
 
 /** Registered, so that the ESM and CommonJS builds recognize each other's secrets. */
 const CONTENT = /* @__PURE__ */ Symbol.for("whyreplace.secret");

@@ -1,6 +1,6 @@
 // Upgrades the fixes of stored reports to the fields that the core now supplies.
 
-import { isLive } from "../bridge/source.js";
+import { hasHandle } from "../bridge/source.js";
 import type { Stake } from "../generated/types.js";
 import { happensTo, isAvoidable } from "../model/actions.js";
 import type { Fix } from "../model/fix.js";
@@ -65,7 +65,7 @@ export function withoutSupersededFixes({ resources, causes }: PlainPlan): Resour
   const [direct, all] = [by(({ forces }) => forces), by(({ forces, affects }) => [...forces, ...affects])];
   const lookup = lookupIn(resources);
   return resources.map((resource) => {
-    if (isLive(resource)) return resource;
+    if (hasHandle(resource)) return resource;
     const isAvoided = all(resource.id)?.every((lead) => lead?.when === "recommended");
     const isSuperseded = ({ kind, address }: Fix) => {
       const { id } = address === resource.address ? resource : (lookup(resource, address) ?? resource);

@@ -1,6 +1,6 @@
 // Completes a stored report for display, so that no view needs to know which release wrote it.
 
-import { isLive } from "../bridge/source.js";
+import { hasHandle } from "../bridge/source.js";
 import type { Finding, Group, Suggestion } from "../generated/types.js";
 import { recordBuckets } from "../model/buckets.js";
 import type { ComparedPlans } from "../model/compared-plans.js";
@@ -21,7 +21,7 @@ export const loadReport = (stored: unknown): PlainReport => completeReport(migra
 
 /** Loads one resource that was stored apart from its plan. */
 export const loadResource = (stored: Resource): Resource =>
-  isLive(stored) ? stored : migrateResource(stored);
+  hasHandle(stored) ? stored : migrateResource(stored);
 
 export function loadComparedPlans(stored: ComparedPlans): ComparedPlans {
   checkSchema(stored);
@@ -50,7 +50,7 @@ export const loadSuggestion = (stored: Finding | Group): Suggestion | null =>
 /** Adds to a migrated report what its release did not store. */
 export function completeReport(migrated: PlainReport): PlainReport {
   const report = withConclusions(migrated);
-  if (!isPlan(report) || isLive(report)) return report;
+  if (!isPlan(report) || hasHandle(report)) return report;
 
   const classified = withClassifications(report);
   const plan = report.version === undefined ? withParents(withStandingRisks(classified)) : classified;
@@ -61,7 +61,7 @@ export function completeReport(migrated: PlainReport): PlainReport {
 
 /** Gives two documents, or each resource of a diff log, the verdict, fix and row effects that older reports lack. */
 function withConclusions(report: PlainReport): PlainReport {
-  if (isLive(report) || report.format === "refused") return report;
+  if (hasHandle(report) || report.format === "refused") return report;
   if (!isPlan(report)) {
     const objects = report.objects?.map((object) => ({ ...object, report: concluded(object.report) }));
     const whole = { ...concluded(report), ...(objects && { objects }) };

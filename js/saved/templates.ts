@@ -1,6 +1,6 @@
 // Derives the classifications that the core did not store before 0.8.0.
 
-import { isLive } from "../bridge/source.js";
+import { hasHandle } from "../bridge/source.js";
 import type { DiffRow, RowMark, TemplateForm } from "../generated/types.js";
 import { happensTo } from "../model/actions.js";
 import type { PlainPlan, Resource } from "../model/report.js";
@@ -15,7 +15,7 @@ const CDK_MAP = /^\{(?:\s*"aws:(?:asset|cdk):[^"]*"\s*:\s*(?:"[^"]*"|\w+)\s*,?)*
 export function withClassifications(plan: PlainPlan): PlainPlan {
   const successors = successorIds(plan);
   const complete = (resource: Resource): Resource => {
-    if (isLive(resource)) return resource;
+    if (hasHandle(resource)) return resource;
 
     const successor = resource.successor ?? successors.get(resource.id) ?? null;
     return { ...withTemplateForm(resource, plan), successor };

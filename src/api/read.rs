@@ -31,8 +31,8 @@ fn read_both(
     are_objects: [bool; 2],
     limits: Limits,
 ) -> [Result<Document, ParseFailure>; 2] {
-    let is_live = (0..2).all(|side| are_objects[side] || texts[side] == b"null");
-    let read = if is_live { pulumi_value::read_both_live } else { pulumi_value::read_both };
+    let is_serialized = (0..2).all(|side| are_objects[side] || texts[side] == b"null");
+    let read = if is_serialized { pulumi_value::read_both_serialized } else { pulumi_value::read_both };
     read(texts, limits).map(|read| {
         let read = read.or_else(|failure| parsing::recover(failure, limits));
         read.map_err(parsing::template::explain_failure)
@@ -87,7 +87,7 @@ impl Comparison {
         Comparison::of_inputs([old, new], [false; 2], extra, options)
     }
 
-    /// Like [`Comparison::new`]. `are_objects` says which of the old and the new document are live objects, serialized as JSON.
+    /// Like [`Comparison::new`]. `are_objects` says which of the old and the new document are JavaScript objects, serialized as JSON.
     pub fn of_inputs(
         texts: [Vec<u8>; 2],
         are_objects: [bool; 2],
@@ -292,8 +292,8 @@ impl Comparison {
     }
 
     fn of_pair(documents: Documents, extra: ExtraInputs, options: Options) -> Comparison {
-        let is_live = options.remote_is_object && documents.are_objects == [true; 2];
-        let read = if is_live { pulumi_value::read_live } else { parsing::read };
+        let is_serialized = options.remote_is_object && documents.are_objects == [true; 2];
+        let read = if is_serialized { pulumi_value::read_serialized } else { parsing::read };
         let remote = match extra.remote.map(|remote| read(remote, limits(options.limits))) {
             Some(Err(refused)) => {
                 return Comparison::refused(&[(Some(refused), Input::Remote)], extra.rules, Some(documents));

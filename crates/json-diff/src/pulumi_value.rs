@@ -171,19 +171,19 @@ pub fn read_both(texts: [Vec<u8>; 2], limits: Limits) -> [Result<Document, Parse
     json::read_both(texts, limits, MARKS)
 }
 
-/// Like [`read_both`], for live values rather than a tool's output: `"[secret]"` is an ordinary string.
+/// Like [`read_both`], for a caller's own values rather than a tool's output: `"[secret]"` is an ordinary string.
 ///
 /// # Errors
 /// As [`json::read`].
-pub fn read_both_live(texts: [Vec<u8>; 2], limits: Limits) -> [Result<Document, ParseFailure>; 2] {
+pub fn read_both_serialized(texts: [Vec<u8>; 2], limits: Limits) -> [Result<Document, ParseFailure>; 2] {
     json::read_both(texts, limits, WIRE_MARKS)
 }
 
-/// Like [`read_both_live`], for one document.
+/// Like [`read_both_serialized`], for one document.
 ///
 /// # Errors
 /// As [`json::read`].
-pub fn read_live(bytes: Vec<u8>, limits: Limits) -> Result<Document, ParseFailure> {
+pub fn read_serialized(bytes: Vec<u8>, limits: Limits) -> Result<Document, ParseFailure> {
     json::read_marked(bytes, limits, WIRE_MARKS)
 }
 
@@ -231,7 +231,7 @@ fn is_wire_mark(content: &[u8]) -> bool {
     }
 }
 
-/// Whether a live value has the string that tools print in place of a secret.
+/// Whether a caller's value has the string that tools print in place of a secret.
 pub fn is_literal_mask(document: &Document, node: NodeId) -> bool {
     type_of(document, node) == ValueType::String && document.is(node, MASK)
 }

@@ -1,6 +1,6 @@
 // Finds the dynamic resources that the page can open as two documents, from which it generates their `diff`.
 
-import { diffArgumentsOf, liveSource, primaryAdviceOf } from "../../bridge/source.js";
+import { diffArgumentsOf, primaryAdviceOf, usableSource } from "../../bridge/source.js";
 import type { Situation } from "../../generated/types.js";
 import type { Resource } from "../../model/report.js";
 import { isDynamic } from "../../tools/pulumi.js";
@@ -20,7 +20,7 @@ function correctsDiff(situation: Situation): boolean {
 
 /** Null unless the advice is to correct the resource's `diff`, and the input has both of its arguments. */
 export function faultyDiffOf(resource: Resource): ResourceLink | null {
-  if (!isDynamic(resource.type) || liveSource(resource) === undefined) return null;
+  if (!isDynamic(resource.type) || usableSource(resource) === undefined) return null;
 
   // Skip the advice that a dependent inherits from its root, which is about another resource's `diff`.
   const own = primaryAdviceOf(resource).filter((advice) => advice.resource.address === resource.address);

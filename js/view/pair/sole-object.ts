@@ -1,6 +1,6 @@
 // The values of a line diff's only Kubernetes object, if it is created or deleted.
 
-import { liveSource } from "../../bridge/source.js";
+import { usableSource } from "../../bridge/source.js";
 import type { DiffRow, ShownValue } from "../../generated/types.js";
 import { conclusionOf } from "../../model/conclusion.js";
 import { diffSource } from "../../model/line-diff.js";
@@ -14,7 +14,7 @@ export function soleObjectRows(resource: ComparedResource, report: PlainReport):
   const conclusion = conclusionOf(resource);
   if (diffSource(conclusion) === undefined || conclusion.tool !== "kubernetes") return [];
 
-  const value = liveSource(report)?.handle.use((held) => held.soleDocument() as ShownValue | null);
+  const value = usableSource(report)?.handle.use((held) => held.soleDocument() as ShownValue | null);
   if (!value) return [];
 
   return [

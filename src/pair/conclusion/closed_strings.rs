@@ -125,7 +125,7 @@ fn common_format(old: StringSyntax, new: StringSyntax) -> StringSyntax {
     StringSyntax { encoding: old.encoding.or(new.encoding), syntax }
 }
 
-/// Searches a value without a counterpart for a forcing rule's path inside a string. `string` is the
+/// Searches a value that only one side has for a forcing rule's path inside a string. `string` is the
 /// outermost one around the value. The length of the rules' patterns bounds the recursion.
 fn search(
     rules: &Rules,

@@ -69,7 +69,7 @@ fn edit_both(
 /// Removes the elements that both sides of a list omit, because they are no difference.
 fn without_shared_gaps(own: &Document, other: &Document, limits: Limits) -> Option<Document> {
     let mut removals = Vec::new();
-    for [own, other] in counterparts([own, other]) {
+    for [own, other] in paired_roots([own, other]) {
         add_shared_gaps(own, other, MAX_DEPTH, &mut removals);
     }
     if removals.is_empty() {
@@ -87,8 +87,8 @@ fn add_shared_gaps(own: Cursor, other: Cursor, depth: usize, removals: &mut Vec<
     }
     let members: BTreeMap<String, Cursor> = other.members().gather();
     for (key, value) in own.members() {
-        if let Some(counterpart) = members.get(&key) {
-            add_shared_gaps(value, *counterpart, depth - 1, removals);
+        if let Some(other_value) = members.get(&key) {
+            add_shared_gaps(value, *other_value, depth - 1, removals);
         }
     }
 
@@ -114,7 +114,7 @@ fn with_omitted(own: &Document, other: &Document, limits: Limits) -> Option<Docu
     }
 
     let mut insertions = Vec::new();
-    for [own, other] in counterparts([own, other]) {
+    for [own, other] in paired_roots([own, other]) {
         add_insertions(own, other, MAX_DEPTH, &mut insertions);
     }
     insertions.order_by_key(|(range, _)| range.start);
@@ -135,7 +135,7 @@ fn reread(original: &Document, edited: &Source, limits: Limits) -> Option<Docume
 }
 
 /// The values that describe the same thing: the paired objects of two streams, or else the documents.
-fn counterparts(documents: [&Document; 2]) -> Vec<[Cursor<'_>; 2]> {
+fn paired_roots(documents: [&Document; 2]) -> Vec<[Cursor<'_>; 2]> {
     match pair_streams(documents) {
         Some(Ok(streams)) if !streams.may_omit_partner() => {
             streams.pairs.iter().filter_map(|pair| Some([pair.sides[0]?, pair.sides[1]?])).collect()

@@ -44,7 +44,7 @@ pub fn of_texts(old: &str, new: &str) -> Layout {
 }
 
 fn of_values(pair: DocumentRefs, old: NodeId, new: NodeId) -> Layout {
-    let (a, b) = (gaps(pair.old.raw(old)), gaps(pair.new.raw(new)));
+    let (a, b) = (spacing_of(pair.old.raw(old)), spacing_of(pair.new.raw(new)));
     let mut layout = Layout {
         spacing: a.iter().zip(b).any(|(a, b)| matches!((a, b), (Some(a), Some(b)) if *a != b)),
         ..Layout::default()
@@ -99,8 +99,8 @@ impl Layout {
 const MARKS: [u8; 4] = *b"{[:,";
 
 /// The whitespace after each mark's first unquoted use.
-fn gaps(text: &str) -> [Option<&[u8]>; 4] {
-    let mut gaps = [None; 4];
+fn spacing_of(text: &str) -> [Option<&[u8]>; 4] {
+    let mut spacing = [None; 4];
     let mut is_text = false;
     let mut is_escaped = false;
 
@@ -112,14 +112,15 @@ fn gaps(text: &str) -> [Option<&[u8]>; 4] {
             b'"' => is_text = !is_text,
             _ if is_text => {}
             mark => {
-                let gap = MARKS.iter().position(|other| other == mark).filter(|gap| gaps[*gap].is_none());
-                if let Some(gap) = gap {
+                let kind =
+                    MARKS.iter().position(|other| other == mark).filter(|kind| spacing[*kind].is_none());
+                if let Some(kind) = kind {
                     let rest = &bytes[index + 1..];
                     let length = rest.iter().take_while(|byte| byte.is_ascii_whitespace()).count();
-                    gaps[gap] = Some(&rest[..length]);
+                    spacing[kind] = Some(&rest[..length]);
                 }
             }
         }
     }
-    gaps
+    spacing
 }

@@ -6,7 +6,7 @@
 import type { Diagnostic, SharedOptions } from "whyreplace";
 import { checkObject } from "#package/bridge/arguments.js";
 import { type EncodedDocument, encoded, encodedPlan, encodedSide } from "#package/bridge/documents.js";
-import { type LiveValues, liveValues } from "#package/bridge/live-values.js";
+import { type EncoderState, encoderState } from "#package/bridge/encoder-state.js";
 import { type Check, checkFields } from "#package/bridge/option-checks.js";
 import { OPTIONS } from "#package/bridge/options.js";
 import { isSameData } from "#package/bridge/same-data.js";
@@ -18,7 +18,7 @@ import { formatted } from "./paste.js";
 /** `olds` is read only to be refused: without it, the element would silently give another verdict. */
 export type InputName = keyof Inputs | "olds";
 
-type Reader = (value: unknown, name: string, live: LiveValues) => unknown;
+type Reader = (value: unknown, name: string, encoder: EncoderState) => unknown;
 
 const { remote, providerDiff, updateOutputs, ignoreChanges } = OPTIONS;
 const SWITCH: Check = [(value) => typeof value === "boolean", "true or false"];
@@ -34,7 +34,7 @@ const SHARED_OPTIONS: Record<keyof SharedOptions, Check> = {
 const READERS: Record<InputName, Reader> = {
   old: readSide,
   new: readSide,
-  plan: (value, _, live) => (isBlob(value) ? value : sourceOf(encodedPlan(value, live))),
+  plan: (value, _, encoder) => (isBlob(value) ? value : sourceOf(encodedPlan(value, encoder))),
   report: (value, name) => textOf(encoded(value, name), name),
   rules: (value, name) => editorText(value, encoded(value, name), name),
   type: readSetting,
@@ -119,17 +119,17 @@ function readGiven(name: InputName, given: unknown): Given {
   if (isOmitted(given)) return { value };
 
   try {
-    const live = liveValues();
-    return { value: READERS[name](given, name, live), warnings: live.warnings };
+    const encoder = encoderState();
+    return { value: READERS[name](given, name, encoder), warnings: encoder.warnings };
   } catch (error) {
     return { value, error: error instanceof Error ? error.message : String(error) };
   }
 }
 
-function readSide(value: unknown, name: string, live: LiveValues): Source {
+function readSide(value: unknown, name: string, encoder: EncoderState): Source {
   if (isBlob(value)) return value;
 
-  const document = encoded(value, name, live);
+  const document = encoded(value, name, encoder);
   return typeof document === "string" ? editorText(value, document, name) : sourceOf(document);
 }
 
@@ -139,12 +139,12 @@ function readSetting(value: unknown, name: string): unknown {
 }
 
 /** Returns a copy without the options that are undefined. */
-function readOptions(options: unknown, name: string, live: LiveValues): SharedOptions {
+function readOptions(options: unknown, name: string, encoder: EncoderState): SharedOptions {
   checkObject(options, name);
   checkFields(options as object, SHARED_OPTIONS, "option");
 
   const read = (option: string, value: unknown) => {
-    if (option in DOCUMENT_OPTIONS) return editorText(value, encodedSide(value, option, live), option);
+    if (option in DOCUMENT_OPTIONS) return editorText(value, encodedSide(value, option, encoder), option);
     // A list may be a proxy, as in Vue, which cannot be sent to the worker.
     return Array.isArray(value) ? [...value] : value;
   };

@@ -1,6 +1,6 @@
 // Searches the names, attributes and values of a plan's resources. A masked value has no text, so it never matches.
 
-import { liveSource, unchangedValuesOf } from "#package/bridge/source.js";
+import { unchangedValuesOf, usableSource } from "#package/bridge/source.js";
 import { hasAction } from "#package/model/actions.js";
 import type { PlainPlan, Resource } from "#package/model/report.js";
 import { qualifiedName } from "#package/model/stacks.js";
@@ -24,7 +24,7 @@ export class PlanSearch {
 
   constructor(private readonly plan: PlainPlan) {}
 
-  /** Indexes a live plan between other work, so that the first search need not wait. Stops when the plan is disposed. */
+  /** Indexes a plan with a handle between other work, so that the first search need not wait. Stops when the plan is disposed. */
   async prepare(resources: Iterable<Resource>): Promise<void> {
     let sliceEnd = 0;
     for (const resource of resources) {
@@ -32,7 +32,7 @@ export class PlanSearch {
         await new Promise((resolve) => setTimeout(resolve));
         sliceEnd = performance.now() + SLICE_MS;
       }
-      if (liveSource(this.plan) === undefined) return;
+      if (usableSource(this.plan) === undefined) return;
       this.#fieldsOf(resource);
     }
   }

@@ -6,10 +6,10 @@
 use super::lanes::{Block, Lanes};
 
 /// The distance between a needle's two filter bytes.
-const GAP: usize = 2;
+const DISTANCE: usize = 2;
 
 /// The bytes that one step reads.
-const WINDOW: usize = 64 + GAP;
+const WINDOW: usize = 64 + DISTANCE;
 
 /// No two ASCII bytes have this sum.
 const UNUSED: u8 = 0xff;
@@ -31,7 +31,7 @@ impl Needles {
     pub const fn new(mut needles: &[(&'static str, usize)]) -> Needles {
         let mut set = Needles { needles: [None; 16], sums: [UNUSED; 16] };
         while let [(needle, offset), rest @ ..] = needles {
-            let (first, second) = (needle.as_bytes()[*offset], needle.as_bytes()[*offset + GAP]);
+            let (first, second) = (needle.as_bytes()[*offset], needle.as_bytes()[*offset + DISTANCE]);
             assert!(set.needles[slot(first)].is_none(), "two filters have the same low nibble");
             set.needles[slot(first)] = Some((needle, *offset));
             set.sums[slot(first)] = first.wrapping_add(second);
@@ -58,7 +58,7 @@ impl Needles {
             };
 
             // One bit for each of the next 64 offsets at which a needle may occur.
-            let mut candidates = Block::new(window).sums_are(Block::new(&window[GAP..]), sums, nibble);
+            let mut candidates = Block::new(window).sums_are(Block::new(&window[DISTANCE..]), sums, nibble);
             while candidates != 0 {
                 if let Some((needle, end)) = self.at(text, offset + candidates.trailing_zeros() as usize)
                     && accept(needle, end)

@@ -116,7 +116,7 @@ mod tests {
     fn folds_every_character_as_both_cases_do() {
         let differing: Vec<char> =
             ('\0'..=char::MAX).filter(|character| folded(*character) != by_both_cases(*character)).collect();
-        // These two share a decomposition with their counterparts, and fold with them since Unicode 15.1.
+        // These two share a decomposition with their lookalikes, and fold with them since Unicode 15.1.
         assert_eq!(differing, ['\u{1fd3}', '\u{1fe3}']);
     }
 }

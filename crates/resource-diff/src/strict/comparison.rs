@@ -19,7 +19,7 @@ pub fn decide(
     old_is: OldIs,
     old_role: OldRole,
 ) -> Result<DecidedSites, DiffError> {
-    let [old, new] = pulumi_value::read_both_live(texts, Limits::default());
+    let [old, new] = pulumi_value::read_both_serialized(texts, Limits::default());
     let documents = [properties(old, DiffInput::Old)?, properties(new, DiffInput::New)?];
     Ok(decide_documents(documents, rules, old_is, old_role))
 }

@@ -73,7 +73,7 @@ struct Unconfirmed {
 
 impl LiveObject {
     pub(super) fn read(Responses { live, live_after_apply }: Responses) -> Result<LiveObject, DiffError> {
-        let read = |text, input| properties(pulumi_value::read_live(text, Limits::default()), input);
+        let read = |text, input| properties(pulumi_value::read_serialized(text, Limits::default()), input);
         Ok(LiveObject {
             now: read(live, DiffInput::Live)?,
             after_apply: live_after_apply.map(|text| read(text, DiffInput::LiveAfterApply)).transpose()?,

@@ -1,6 +1,6 @@
 // Chooses which of the primary fixes a report prints. The verbose report prints all fixes.
 
-import { isLive, primaryAdviceOf } from "../../../bridge/source.js";
+import { hasHandle, primaryAdviceOf } from "../../../bridge/source.js";
 import type { DiffRow } from "../../../generated/types.js";
 import { happensTo } from "../../../model/actions.js";
 import type { Fix } from "../../../model/fix.js";
@@ -50,7 +50,7 @@ export function defaultFixes({ roots: [root], dependents }: AdvisedGroup, option
 
   // If no advice would be shown, return before reading `fixes`, which words every fix. That costs far more
   // than choosing one, and most changes of a large plan show none.
-  if (!isQuestion && !isRisky && isLive(root) && !primaryAdviceOf(root).some(isShown)) return [];
+  if (!isQuestion && !isRisky && hasHandle(root) && !primaryAdviceOf(root).some(isShown)) return [];
 
   const printed = (fixes: Fix[]) => fixes.filter((fix) => isShown(fix) && !isVerboseOnly(fix, root, options));
   if (!isQuestion) return printed(root.fixes.flatMap(forReview));

@@ -43,7 +43,7 @@ export function impactKey(resource: Resource): string {
   ].join("\n");
 }
 
-/** A fast test that implies equal impact keys. Adjacent resources of a live report usually share an equal assessment. */
+/** A fast test that implies equal impact keys. Adjacent resources of a report with a handle usually share an equal assessment. */
 export const sharesImpact = (a: Resource, b: Resource): boolean =>
   a.impact === b.impact &&
   a.atStake === b.atStake &&

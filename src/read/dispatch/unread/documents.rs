@@ -1,4 +1,4 @@
-//! Walks the JSON documents of the input and the gaps between them, and checks the documents for parts of another plan.
+//! Walks the JSON documents of the input and the text between them, and checks the documents for parts of another plan.
 
 use super::actions::action_named;
 use super::kind::UnreadKind;
@@ -14,27 +14,27 @@ use resource_diff::syntax::cursor::Cursor;
 const OUTPUT_KEYS: [&str; 4] = ["msg", "log", "stdout", "stderr"];
 
 impl UnreadScanner<'_> {
-    /// Scans the documents and the gaps around them, and returns each as an ignored segment.
+    /// Scans the documents and the text around them, and returns each as an ignored segment.
     pub fn scan_input(&mut self, extracted: &ExtractedDocuments) -> Vec<Segment> {
         let mut spans = Vec::new();
         let mut start = extracted.searched.start;
         for root in extracted.documents.iter().map(Cursor::root) {
-            let gap = Span { start, end: root.span().start };
-            self.gap(extracted, gap);
+            let between = Span { start, end: root.span().start };
+            self.scan_between(extracted, between);
             self.document(root);
-            spans.extend([gap, root.span()]);
+            spans.extend([between, root.span()]);
             start = root.span().end;
         }
         let tail = Span { start, ..extracted.searched };
-        self.gap(extracted, tail);
+        self.scan_between(extracted, tail);
 
         let spans = spans.into_iter().chain([tail]).filter(|span| span.start < span.end);
         spans.map(|span| Segment { span, status: SegmentStatus::Ignored }).collect()
     }
 
-    fn gap(&mut self, extracted: &ExtractedDocuments, gap: Span) {
-        let mut start = gap.start;
-        for line in extracted.source.slice(gap).split_inclusive(['\n', '\r']) {
+    fn scan_between(&mut self, extracted: &ExtractedDocuments, between: Span) {
+        let mut start = between.start;
+        for line in extracted.source.slice(between).split_inclusive(['\n', '\r']) {
             let end = start + line.len() as u32;
             // A change that was cut out of a change set may keep its `"ResourceChange":` key. Do not report
             // that key as unread if a handled document follows it directly.

@@ -219,8 +219,8 @@ impl<'t> LiteralParser<'t> {
 
     fn string_value(&mut self) -> Result<(), Problem> {
         let mut content = self.string()?;
-        while let Some(gap) = self.continuation(&content) {
-            self.offset += gap;
+        while let Some(skipped) = self.continuation(&content) {
+            self.offset += skipped;
             content.push_str(&self.string()?);
         }
         match tokens::ellipsis_length(self.rest()) {

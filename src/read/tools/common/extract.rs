@@ -159,11 +159,16 @@ fn is_hcl_list(text: &str, parsed: std::ops::Range<usize>) -> bool {
         && line.split_whitespace().take(3).any(|word| word == "=")
 }
 
-/// Whether the bracket after `gap` opens a document that was cut off within its first member (`{"format_version":"1.`), as opposed
+/// Whether the bracket after `preceding` opens a document that was cut off within its first member (`{"format_version":"1.`), as opposed
 /// to log noise (`${name}`, `[id=1]`, `{"Name" = "x"}`). Parsing stopped at `stop`.
-fn is_truncated_start(text: &str, gap: std::ops::Range<usize>, stop: usize, first_keys: &[&str]) -> bool {
-    let begins_line = text[gap.clone()].rsplit('\n').next().is_some_and(|line| line.trim().is_empty());
-    let (bracket, body) = text[gap.end..].split_at(1);
+fn is_truncated_start(
+    text: &str,
+    preceding: std::ops::Range<usize>,
+    stop: usize,
+    first_keys: &[&str],
+) -> bool {
+    let begins_line = text[preceding.clone()].rsplit('\n').next().is_some_and(|line| line.trim().is_empty());
+    let (bracket, body) = text[preceding.end..].split_at(1);
     let ("{", Some(member)) = (bracket, body.trim_start().strip_prefix('"')) else {
         return begins_line && body.trim_start().is_empty();
     };

@@ -28,8 +28,8 @@ pub fn is_named(entry: Cursor) -> bool {
 /// Each list is a stack. Pairs outside a list share one.
 pub fn read(builder: &mut PlanBuilder, pairs: &[Cursor]) {
     let continues_list = |one: &Cursor, next: &Cursor| {
-        let gap = Span { start: one.span().end, end: next.span().start };
-        !builder.source.slice(gap).trim_start().starts_with(']')
+        let between = Span { start: one.span().end, end: next.span().start };
+        !builder.source.slice(between).trim_start().starts_with(']')
     };
     let lists: Vec<_> = pairs.chunk_by(continues_list).collect();
     builder.read_stacks(&PROFILE, &lists, |builder, pairs, _| {

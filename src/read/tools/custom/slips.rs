@@ -39,7 +39,7 @@ impl EntryField {
             || OLD_SIDE_WORDS.contains(&&*self.member.to_ascii_lowercase())
     }
 
-    /// Whether it may be the `absent` counterpart of a side.
+    /// Whether it may be the side that is `absent`.
     fn may_be_other_side(&self, side: &EntryField, absent: &str) -> bool {
         let is_partial_old =
             absent == "old" && self.is_named_like_old() && !self.keys.is_disjoint(&side.keys);

@@ -44,7 +44,7 @@ impl RunSummary {
     }
 
     /// Why plans are missing, if they are.
-    fn gap(&self, plans: usize) -> Option<String> {
+    fn shortfall(&self, plans: usize) -> Option<String> {
         let RunSummary { units, succeeded, failed, early_exits, excluded, .. } = *self;
         if failed > 0 || early_exits > 0 {
             Some(format!("Terragrunt's run summary has `Failed {failed}` and `Early Exits {early_exits}`"))
@@ -74,8 +74,9 @@ pub fn check<'t>(lines: impl Iterator<Item = (&'t str, Span)>, plans: &[u32]) ->
     for summary in summaries {
         let so_far = plans.iter().filter(|position| **position < summary.span.start).count();
         let count = if so_far > earlier { so_far - earlier } else { plans.len() };
-        if let Some(gap) = summary.gap(count) {
-            let problem = Problem::new(Code::PlanIncomplete, format!("incomplete log: {gap}"), summary.span);
+        if let Some(shortfall) = summary.shortfall(count) {
+            let problem =
+                Problem::new(Code::PlanIncomplete, format!("incomplete log: {shortfall}"), summary.span);
             return Some(
                 problem.with_note("Changes may be missing. Terragrunt prints its errors to standard error."),
             );
@@ -104,10 +105,10 @@ pub fn around_documents(
 ) -> Option<Problem> {
     let mut summary_lines = Vec::new();
     let mut units = UnitList::default();
-    for gap in gaps(extracted) {
-        let text = extracted.source.slice(gap);
+    for span in spans_between_documents(extracted) {
+        let text = extracted.source.slice(span);
         if json::contains(text, HEADING) {
-            summary_lines.extend(lines_from(text, gap.start));
+            summary_lines.extend(lines_from(text, span.start));
         }
         units.read_log(text);
     }
@@ -121,17 +122,17 @@ pub fn around_documents(
 }
 
 /// The text before, between and after the documents.
-fn gaps(extracted: &ExtractedDocuments) -> Vec<Span> {
+fn spans_between_documents(extracted: &ExtractedDocuments) -> Vec<Span> {
     let end = Span { start: extracted.searched.end, ..extracted.searched };
     let documents = extracted.documents.iter().map(|document| Cursor::root(document).span());
 
-    let mut gaps = Vec::new();
+    let mut spans = Vec::new();
     let mut start = extracted.searched.start;
     for next in documents.chain([end]) {
-        gaps.push(Span { start, end: next.start.max(start) });
+        spans.push(Span { start, end: next.start.max(start) });
         start = next.end.max(start);
     }
-    gaps
+    spans
 }
 
 fn lines_from(text: &str, mut start: u32) -> impl Iterator<Item = (&str, Span)> {

@@ -220,7 +220,7 @@ fn has_own_call(elements: &[Expr], other: &[Expr]) -> bool {
     elements.iter().any(|element| is_own_call(element, other))
 }
 
-/// An added or removed `If` has no plain counterpart, and its branches read better on several lines.
+/// An added or removed `If` has no plain value on the other side, and its branches read better on several lines.
 fn is_own_call(element: &Expr, other: &[Expr]) -> bool {
     let has_only_lookups = || !without_candidates(element, &|_| true).contains(&has_objects);
     element.contains(&has_objects) && has_only_lookups() && !other.contains(element)

@@ -1,9 +1,9 @@
-// The state of one call that serializes live objects, and the error for objects that JSON may not describe.
+// The state of one call that serializes the caller's objects, and the error for objects that JSON may not describe.
 
 import type { Diagnostic, Input } from "../generated/types.js";
 import type { Options } from "../model/options.js";
 
-export interface LiveValues {
+export interface EncoderState {
   readonly replacer: Options["replacer"];
   readonly warnings: Diagnostic[];
   readonly dropped: DroppedValue[];
@@ -19,7 +19,7 @@ interface DroppedValue {
 }
 
 /** An invalid replacer is left to `checkedOptions`, which runs later. */
-export const liveValues = (options?: Pick<Options, "replacer">): LiveValues => ({
+export const encoderState = (options?: Pick<Options, "replacer">): EncoderState => ({
   replacer: typeof options?.replacer === "function" ? options.replacer : undefined,
   warnings: [],
   dropped: [],
@@ -27,16 +27,16 @@ export const liveValues = (options?: Pick<Options, "replacer">): LiveValues => (
 });
 
 /** The state for a call that reuses the old and new documents of an earlier one. */
-export function forSameDocuments(earlier: LiveValues | undefined, options: Options = {}): LiveValues {
+export function forSameDocuments(earlier: EncoderState | undefined, options: Options = {}): EncoderState {
   const warnings =
     earlier?.warnings.filter(({ document }) => ["old", "new", "plan"].includes(document)) ?? [];
-  const live = { ...liveValues(options), warnings, hasSecrets: earlier?.hasSecrets ?? false };
+  const encoder = { ...encoderState(options), warnings, hasSecrets: earlier?.hasSecrets ?? false };
 
   for (const value of earlier?.dropped ?? []) {
-    if (value.isIgnored(options)) live.dropped.push(value);
+    if (value.isIgnored(options)) encoder.dropped.push(value);
     else warnings.push(value.error);
   }
-  return live;
+  return encoder;
 }
 
 /** The JSON of these classes has their whole state. Tags work across realms, unlike `instanceof`. */
