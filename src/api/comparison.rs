@@ -22,7 +22,7 @@ pub struct Comparison {
 /// The data from which report details are computed lazily.
 pub(super) enum ReviewedContent {
     Pair(Rc<ComparedPair>),
-    Plan(PlanSet),
+    Plan(Box<PlanSet>),
     /// Keeps the documents if only an auxiliary input is invalid, so that they can be reevaluated.
     Refused(Vec<Diagnostic>, Option<Documents>),
 }

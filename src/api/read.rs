@@ -370,7 +370,7 @@ impl Comparison {
 
     fn of_set(plans: PlanSet) -> Comparison {
         let (report, secrets) = (plans.overview(), plans.secret_texts().into());
-        Comparison::with(report, ReviewedContent::Plan(plans), secrets)
+        Comparison::with(report, ReviewedContent::Plan(Box::new(plans)), secrets)
     }
 }
 

@@ -24,7 +24,7 @@ use std::rc::Rc;
 
 const SECRET: Word = Word::Scope(Scope::Secret);
 
-/// Starts a path in JSONPath.
+/// Starts a path such as `$.tags.license`.
 const ROOT: &str = "$";
 
 /// Stands for any number of steps.
