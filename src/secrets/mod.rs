@@ -23,6 +23,7 @@ mod redact;
 mod report_secrets;
 mod resource_names;
 mod rule_paths;
+mod scalar_text;
 mod settings;
 mod spellings;
 mod state;

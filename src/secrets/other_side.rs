@@ -12,11 +12,11 @@
 
 use super::credentials::{decoded, is_base64};
 use super::names::NameKind;
+use super::scalar_text::scalar_text;
 use super::spellings::{SecretConfidence, WHOLE};
 use super::texts::SecretTexts;
 use json_diff::diff::GAP;
 use json_diff::json::{NodeKind, are_same, equal_groups};
-use json_diff::kinds::ValueType;
 use json_diff::pulumi_value;
 use json_diff::sort::{Gather, Order};
 use resource_diff::normalize::{document_in, is_any_hash_of};
@@ -257,11 +257,4 @@ fn unshared<'d>(lists: [&[Cursor<'d>]; 2]) -> [Vec<Indexed<'d>>; 2] {
 
 pub(super) fn are_same_json(old: Cursor, new: Cursor) -> bool {
     are_same(old.json().as_bytes(), new.json().as_bytes())
-}
-
-/// A string's content, or a number as it is written. `None` for the strings that stand for an unknown or masked value.
-pub(super) fn scalar_text(value: Cursor) -> Option<String> {
-    let (document, node) = value.location();
-    let is_plain = matches!(pulumi_value::type_of(document, node), ValueType::String | ValueType::Number);
-    if is_plain { value.written() } else { None }
 }

@@ -6,7 +6,7 @@
 //! ```
 
 use super::credentials::{generated_words, is_distinctive};
-use super::other_side::scalar_text;
+use super::scalar_text::scalar_text;
 use crate::model::ATTRIBUTES;
 use json_diff::json::Needles;
 use resource_diff::syntax::cursor::Cursor;

@@ -289,7 +289,7 @@ fn changed_properties_reduce_references_and_flag_masked_values() {
     let large = u64::MAX.to_string();
     assert_eq!(
         json!(values),
-        json!([["w", false], [["w", "w"], false], [{"id": "w"}, false], [[large, large], false], [null, true]])
+        json!([["w", false], [["w", "w"], false], [{"id": "w"}, false], [[large, large], false], ["(secret)", true]])
     );
 }
 

@@ -8,19 +8,22 @@
 //! The value has passed through the normalizers before `alias`, so its arguments must too.
 
 use super::normal_value::{NormalPair, NormalValue};
-use super::{after_decoder, apply_word};
 use crate::rules::{EqualityWord, Term, Word};
+use json_diff::diagnostic::Code;
 use json_diff::pulumi_value::Scalar;
 use std::collections::VecDeque;
 
+/// Applies the keyword at an index of some terms.
+type ApplyWord<'d> = fn(&[Term], usize, NormalValue<'d>) -> Result<NormalValue<'d>, Code>;
+
 /// Applies the last of `terms`, which is `alias`.
-pub fn aliased<'d>(terms: &[Term], value: NormalValue<'d>) -> NormalValue<'d> {
-    first_synonym(&normalized_arguments(after_decoder(terms)), value)
+pub fn aliased<'d>(terms: &[Term], value: NormalValue<'d>, apply_word: ApplyWord<'d>) -> NormalValue<'d> {
+    first_synonym(&normalized_arguments(terms, apply_word), value)
 }
 
 /// The arguments of the last term. Those of all `alias` terms advance together, because normalizing each on
 /// demand would take exponential time.
-fn normalized_arguments<'d>(terms: &[Term]) -> Vec<NormalValue<'d>> {
+fn normalized_arguments<'d>(terms: &[Term], apply_word: ApplyWord<'d>) -> Vec<NormalValue<'d>> {
     let is_alias = |term: &Term| term.word == Word::Equality(EqualityWord::Alias);
     let arguments = |term: &Term| term.arguments.iter().map(Scalar::of).map(NormalValue::Scalar).collect();
     let mut waiting: VecDeque<Vec<NormalValue>> =

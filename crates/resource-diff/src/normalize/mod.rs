@@ -122,7 +122,7 @@ fn apply_word<'d>(terms: &[Term], index: usize, value: NormalValue<'d>) -> Resul
 
     Ok(match (word, value) {
         (EqualityWord::Default, value) => with_default(term, &terms[..index], value),
-        (EqualityWord::Alias, value) => alias::aliased(&terms[..=index], value),
+        (EqualityWord::Alias, value) => alias::aliased(after_decoder(&terms[..=index]), value, apply_word),
         (EqualityWord::OneOrMany, value) => one_or_many(value),
         (EqualityWord::Ref, value) => identity::reference(term, value),
         (EqualityWord::GcpIam, NormalValue::Scalar(scalar)) => match embedded::json(scalar)? {
