@@ -104,3 +104,10 @@ test.each([
 ])("%s is still suggested for another notation", (keyword, old, now) => {
   expect(compare({ value: old }, { value: now }).findings[0]?.suggestion?.rule).toEqual([keyword]);
 });
+
+test("another endpoint of a Google API is an edit", () => {
+  const [old, now] = ["us-east1", "europe-west1"].map((region) => ({
+    endpoint: `https://${region}-pubsub.googleapis.com/v1/projects/shop/topics/orders`,
+  }));
+  expect(compare(old, now).findings).toMatchObject([{ reallyChanges: "yes", suggestion: null }]);
+});
