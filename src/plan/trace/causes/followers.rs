@@ -4,7 +4,7 @@ use super::candidates::Candidates;
 use super::claim::CauseNumber;
 use super::edits::OwnEdit;
 use super::links::Links;
-use super::retyped::{RecordedScalars, sole_source};
+use super::retyped::{RecordedScalars, sole_source, whole_of};
 use super::stack::{StackChanges, StackPosition};
 use super::substitution::replaced_words;
 use crate::schema::{Action, PlanCause, PlanCauseKind};
@@ -47,8 +47,9 @@ pub fn find(
         }
         let Some(edits) = known_edits(stack, at) else { continue };
 
-        let retyped = sole_source(stack, &edits, &mut recorded)
-            .and_then(|source| by_retyped_source.get(&source).copied());
+        let retyped = sole_source(stack, &edits, &mut recorded).and_then(|source| {
+            by_retyped_source.get(&source).or_else(|| by_retyped_source.get(&whole_of(&source))).copied()
+        });
         followed[at].extend(retyped.or_else(|| repeated_cause(stack, &edits, causes, &by_words)));
     }
     followed
