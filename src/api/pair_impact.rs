@@ -2,12 +2,27 @@
 
 use crate::pair::{ComparedPair, data_at_stake};
 use crate::plan::{assess_documents_destruction, assess_documents_update};
+use crate::providers::kubernetes::helm::is_hook_deleted_by_upgrade;
 use crate::read::ENTRY_PROFILE;
 use crate::schema::{Action, Conclusion, DataLoss, Impact, KeyReason, KeyReasonKind, ReasonDetail, Stake};
+use resource_diff::syntax::cursor::Cursor;
 
 /// An inferred type counts here, because it can only add a loss.
 pub fn update_impact(pair: &ComparedPair) -> Option<(Impact, Option<Stake>)> {
-    assess_documents_update(&ENTRY_PROFILE, &pair.shown().attributes())
+    deleted_hook_impact(pair).or_else(|| assess_documents_update(&ENTRY_PROFILE, &pair.shown().attributes()))
+}
+
+/// The API server would update a hook that holds data, but Helm deletes it instead.
+fn deleted_hook_impact(pair: &ComparedPair) -> Option<(Impact, Option<Stake>)> {
+    let resource = pair.shown().resource();
+    let [old, new] = [&resource.documents.old, &resource.documents.new].map(|side| Cursor::root(side));
+    if !is_hook_deleted_by_upgrade(old, new) || data_at_stake(&pair.differences(&resource)).is_none() {
+        return None;
+    }
+
+    let (impact, stake) = destruction_impact(pair);
+    let lost = "everything in it, because Helm deletes this hook in an upgrade";
+    Some((Impact { data_loss: DataLoss::Yes, ..impact }, Some(Stake { lost, ..stake? })))
 }
 
 /// An inferred type counts as unknown here, because it cannot rule out a loss.

@@ -5,10 +5,14 @@ use crate::model::PairAttributes;
 use crate::providers::facts::{stated_type, values_at};
 use crate::resource::{Documents, limits};
 use json_diff::json::{Document, Limits};
-use json_diff::path::Path;
+use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
 use resource_diff::decide::SiteDecision;
+use resource_diff::syntax::cursor::Cursor;
 use std::rc::Rc;
+
+/// The keys under which a state or a template has the attributes.
+const WRAPPERS: [&str; 6] = ["attributes", "values", "inputs", "outputs", "properties", "Properties"];
 
 impl ReviewedPair {
     /// One entry for each place that holds attributes, such as `inputs` and `outputs`. Empty without a type.
@@ -41,9 +45,16 @@ impl ReviewedPair {
         };
         match &stated {
             Some(stated) => stated.roots.iter().map(at_root).collect(),
-            None => vec![at_root(&Path::default())],
+            None => possible_roots(prior).iter().map(at_root).collect(),
         }
     }
+}
+
+/// If only an option states the type, the document may still be a wrapper, cut out without its type.
+fn possible_roots(document: &Document) -> Vec<Path> {
+    let is_present = |key: &&str| Cursor::root(document).get(key).is_some_and(Cursor::is_map);
+    let wrappers = WRAPPERS.into_iter().filter(is_present).map(|key| Path(vec![Step::Key(key.to_owned())]));
+    std::iter::once(Path::default()).chain(wrappers).collect()
 }
 
 /// Returns the whole document if it lacks that path, because it then has no attributes.

@@ -2,7 +2,7 @@
 
 use super::attributes::ResourceSettings;
 use super::deletion::{deletion_stake, gravest, indirect_stake};
-use super::scale_down::{SCALE_SETTINGS, is_stateful_set, scale_down_stake};
+use super::scale_down::{SCALE_POLICY, SCALE_SETTINGS, is_stateful_set, scale_down_stake};
 use super::update::update_stake;
 use super::{Assessed, data_loss};
 use crate::model::{PairAttributes, ResourceChange, Section, ToolProfile, Truth};
@@ -50,7 +50,10 @@ fn lost_in_update(tool: &'static ToolProfile, attributes: &PairAttributes) -> Op
     let settings = ResourceSettings::new(&change, &resource_type, Some(ResourceValues::of_pair(attributes)));
 
     if is_stateful_set && SCALE_SETTINGS.into_iter().any(is_changed) {
-        return scale_down_stake(&resource_type, &settings);
+        // An apply keeps a policy that New omits, unless the same tool has set it.
+        let planned = settings.planned(SCALE_POLICY);
+        let policy = if planned.is_empty() { settings.prior(SCALE_POLICY) } else { planned };
+        return scale_down_stake(&resource_type, &settings, &policy);
     }
     let updates = resource_type.updates.iter().filter(|(_, update)| is_changed(&update.property));
     gravest(updates.filter_map(|(category, update)| update_stake(category, update, &settings)))
@@ -65,16 +68,18 @@ fn lost_in_destruction(
     let change = change_of(tool, attributes);
     let settings = ResourceSettings::new(&change, &resource_type, Some(ResourceValues::of_pair(attributes)));
 
+    // A new `StatefulSet` adopts the pods that the old one left running, and then scales them down.
+    let keeps_claims = may_keep_claims && is_stateful_set(&resource_type);
+    if keeps_claims && let Some(stake) = lost_in_update(tool, attributes) {
+        return Some(stake);
+    }
+
     let own =
         resource_type.category.filter(|category| category.holds_data != HoldsData::No).map(|category| {
             // A setting can raise the stake, as a data disk does for a virtual machine.
             let by_settings =
                 deletion_stake(&resource_type, category, &settings, |_| Truth::Maybe).holds_data;
-            let ending = if may_keep_claims && is_stateful_set(&resource_type) {
-                Ending::Copy
-            } else {
-                Ending::Deleted
-            };
+            let ending = if keeps_claims { Ending::Copy } else { Ending::Deleted };
             resource_type
                 .word(Stake { holds_data: by_settings.max(category.holds_data), ..category.stake(ending) })
         });

@@ -33,7 +33,7 @@ pub use documents::{assess_documents_destruction, assess_documents_update};
 use fate::old_object_fate;
 use json_diff::kinds::ChangeKind;
 pub use migration::migration_steps;
-use scale_down::{is_stateful_set, scale_down_stake};
+use scale_down::{SCALE_POLICY, is_stateful_set, scale_down_stake};
 use stated_type::stated_type;
 use std::cell::LazyCell;
 use std::cmp::Reverse;
@@ -246,7 +246,7 @@ impl<'a> TypedChange<'a> {
             stakes.extend(stake.map(|stake| (evidence_for(update, &settings), stake)));
         }
         if is_stateful_set(self.resource_type) {
-            let stake = scale_down_stake(self.resource_type, &settings);
+            let stake = scale_down_stake(self.resource_type, &settings, &settings.planned(SCALE_POLICY));
             stakes.extend(stake.map(|stake| (UpdateEvidence::Values, stake)));
         }
 

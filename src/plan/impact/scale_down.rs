@@ -6,7 +6,7 @@ use crate::schema::{Ending, Stake};
 
 const STATEFUL_SETS: &str = "kubernetes_stateful_set kubernetes_stateful_set_v1";
 
-const POLICY: &str = "spec.persistent_volume_claim_retention_policy.when_scaled";
+pub const SCALE_POLICY: &str = "spec.persistent_volume_claim_retention_policy.when_scaled";
 const REPLICAS: &str = "spec.replicas";
 const FIRST_ORDINAL: &str = "spec.ordinals.start";
 
@@ -18,10 +18,14 @@ pub fn is_stateful_set(resource_type: &ResourceType) -> bool {
 }
 
 /// The policy must be in the input. It is rarely set, and a preview without values would otherwise warn of every edit.
-pub fn scale_down_stake(resource_type: &ResourceType, settings: &ResourceSettings) -> Option<Stake> {
+pub fn scale_down_stake(
+    resource_type: &ResourceType,
+    settings: &ResourceSettings,
+    policy: &[Setting],
+) -> Option<Stake> {
     let may_delete =
         |policy: &Setting| matches!(policy, Setting::Sensitive(_)) || policy.visible() == Some("Delete");
-    if !settings.planned(POLICY).iter().any(may_delete) || !may_remove_pods(settings) {
+    if !policy.iter().any(may_delete) || !may_remove_pods(settings) {
         return None;
     }
 

@@ -22,10 +22,27 @@ pub fn is_hook(manifest: Cursor) -> bool {
 /// Whether Helm deletes the old object before it runs a hook. With only the policy `hook-failed`, it does
 /// not.
 pub fn is_recreated_hook(old: Cursor, new: Cursor) -> bool {
-    let policy = |manifest| annotations(manifest)?.text_of("helm.sh/hook-delete-policy");
-    let is_deleted_first = policy(new).is_none_or(|policy| policy.contains("before-hook-creation"));
-    let is_gone = policy(old).is_some_and(|policy| policy.contains("hook-succeeded"));
-    is_hook(new) && (is_deleted_first || is_gone)
+    is_hook(new) && (is_deleted_first(new) || is_deleted_after(old))
+}
+
+/// Whether an upgrade deletes the object that the same hook has left. Helm never deletes a definition.
+pub fn is_hook_deleted_by_upgrade(old: Cursor, new: Cursor) -> bool {
+    let events = hook_events(new);
+    let is_rerun = events == hook_events(old) && events.is_some_and(|events| events.contains("upgrade"));
+    let is_definition = new.text_of("kind").as_deref() == Some("CustomResourceDefinition");
+    is_rerun && !is_definition && !is_deleted_after(old) && (is_deleted_first(new) || is_deleted_after(new))
+}
+
+fn is_deleted_first(hook: Cursor) -> bool {
+    delete_policy(hook).is_none_or(|policy| policy.contains("before-hook-creation"))
+}
+
+fn is_deleted_after(hook: Cursor) -> bool {
+    delete_policy(hook).is_some_and(|policy| policy.contains("hook-succeeded"))
+}
+
+fn delete_policy(hook: Cursor) -> Option<String> {
+    annotations(hook)?.text_of("helm.sh/hook-delete-policy")
 }
 
 /// Whether Helm leaves an object in the cluster when a release no longer has it.

@@ -51,6 +51,7 @@ describe("a removed object", () => {
     ["a definition", definition(["v1"], "v1"), "111"],
     ["a custom resource", ofGroup("Wheel north", "example.com", {}), "111"],
     ["a StatefulSet that keeps its claims", statefulSet({}), "110"],
+    ["a StatefulSet with a policy for scaling", statefulSet({}, { whenScaled: "Delete" }), "110"],
     ["a StatefulSet that deletes its claims", statefulSet({}, { whenDeleted: "Delete" }), "111"],
   ])("%s", (_, removed, codes) => {
     expect(codesOf(upgrade([removed], []))).toBe(codes);
@@ -134,6 +135,21 @@ describe("an edited manifest", () => {
       "likely-update",
       "011",
     ],
+    [
+      "a scale-down that omits the policy",
+      scaled({ replicas: 3 }),
+      statefulSet({ replicas: 2 }),
+      "likely-update",
+      "011",
+    ],
+    [
+      "a scale-down in a replacement",
+      scaled({ replicas: 3 }),
+      scaled({ replicas: 2, serviceName: "pond" }),
+      "replace",
+      "111",
+    ],
+    ["a replacement that keeps the pods", scaled({}), scaled({ serviceName: "pond" }), "replace", "110"],
     ["a scale-up", scaled({ replicas: 2 }), scaled({ replicas: 10 }), "likely-update", "000"],
     [
       "a scale-down that keeps claims",
@@ -159,6 +175,22 @@ describe("an edited manifest", () => {
     );
 
     expect(compare(old ?? null, now ?? null, { facts }).conclusion.expected.verdict).toBe(verdict);
+  });
+
+  test.each([
+    ["PersistentVolumeClaim", "pre-install,pre-upgrade", undefined, undefined, "011"],
+    ["Namespace", "pre-upgrade", undefined, undefined, "011"],
+    ["PersistentVolumeClaim", "pre-upgrade", "hook-failed", "before-hook-creation", "011"],
+    ["PersistentVolumeClaim", "pre-upgrade", "hook-succeeded", "hook-succeeded", "000"],
+    ["PersistentVolumeClaim", "pre-install", undefined, undefined, "000"],
+    ["ConfigMap", "pre-upgrade", undefined, undefined, "000"],
+  ])("a %s as a %s hook, with the policy %s and then %s", (kind, events, oldPolicy, newPolicy, codes) => {
+    const hook = (chart: string, policy: string | undefined) => {
+      const annotations = { chart, "helm.sh/hook": events, "helm.sh/hook-delete-policy": policy };
+      return { apiVersion: "v1", kind, metadata: { name: "silo", annotations } };
+    };
+
+    expect(codesOf(upgrade([hook("a", oldPolicy)], [hook("b", newPolicy)]))).toBe(codes);
   });
 
   test("a scale-down that deletes claims gets a warning, also in a plan", () => {
@@ -201,10 +233,21 @@ describe("two typed documents", () => {
       { instance_class: "b" },
       "000",
     ],
+    ["a nested stack", "AWS::CloudFormation::Stack", { TemplateURL: "a" }, { TemplateURL: "b" }, "222"],
     ["an unlisted key of a disk", "aws_ebs_volume", { color: "a" }, { color: "b" }, "222"],
     ["an unlisted key of a subnet", "aws_subnet", { color: "a" }, { color: "b" }, "200"],
   ])("%s", (_, type, old, now, codes) => {
     expect(codesOf(compare(old, now, { facts, type }))).toBe(codes);
+  });
+
+  test("a wrapper without its type is opened too", () => {
+    const options = { facts, type: "aws_cloudwatch_log_group", rules: {} };
+    const [long, short] = [{ attributes: logs(365) }, { attributes: logs(7) }];
+
+    expect([compare(long, short, options), compare(short, long, options)].map(codesOf)).toEqual([
+      "011",
+      "000",
+    ]);
   });
 
   test("drift that an update reverts can lose data too", () => {
