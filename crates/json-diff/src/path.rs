@@ -326,6 +326,12 @@ impl<'t> PathParser<'t> {
                     if self.peek().is_none() || (is_strict && self.peek() == Some(b'[')) {
                         return Err(self.error("expected property name after '.'"));
                     }
+
+                    // Keep the recursive descent of JSONPath, as in `$..name`. Elsewhere, two dots are one.
+                    let is_descent = self.peek() == Some(b'.') && self.text.starts_with("$.");
+                    if is_descent && self.syntax == PathSyntax::Own {
+                        steps.push(Step::Key("**".to_owned()));
+                    }
                 }
                 b'[' => steps.push(self.bracket()?),
                 _ => steps.push(self.name()),

@@ -41,6 +41,8 @@ test.each([
   ["tags.**", ["t0", "t1"]],
   ["$.tags.license", ["t0"]],
   ["$.name", ["n0"]],
+  ["$..name", ["n0", "t1"]],
+  ["$.environment..MODE", ["e1"]],
   ["name", ["n0"]],
   ["disks.key", ["d0", "d1"]],
   ["disks.0.key", ["d0"]],
