@@ -306,7 +306,7 @@ impl Masking {
         let kind = self.kind_of(context);
         // A name that is related to a credential, such as `password_encryption`, counts even
         // if its value is shown.
-        if kind == NameKind::Related {
+        if kind.is_related() {
             return true;
         }
 

@@ -3,11 +3,11 @@
 /// Precedes a credential that is piped into a command.
 const PIPED: &str = "echo ";
 
-/// Ends a command whose arguments are an account and its password.
+/// Ends a command of Windows, which ignores letter case. Its arguments are an account and its password.
 const ACCOUNT: &str = " user ";
 
 /// A word on a line, and the text after which the rest of that line holds a credential.
-pub const COMMANDS: [(&str, &str); 16] = [
+pub const COMMANDS: [(&str, &str); 15] = [
     ("curl", " -u "),
     ("curl", " --user "),
     ("login", " -p "),
@@ -23,7 +23,6 @@ pub const COMMANDS: [(&str, &str); 16] = [
     ("machine", " password "),
     ("net", "net user "),
     ("net.exe", "net.exe user "),
-    ("NET", "NET USER "),
 ];
 
 /// A text has one of these if it has a command's credential.
@@ -62,16 +61,21 @@ impl CommandScanner {
     pub fn read_word(&mut self, line: &str, word: &str, column: usize) -> Vec<CommandCredential> {
         let mut found = Vec::new();
         for (index, &(command, marker)) in COMMANDS.iter().enumerate() {
-            if word != command || self.is_seen[index] {
+            let is_command =
+                word == command || (word.eq_ignore_ascii_case(command) && marker.ends_with(ACCOUNT));
+            if !is_command || self.is_seen[index] {
                 continue;
             }
             self.is_seen[index] = true;
 
             let last_use = line.rfind(command).unwrap_or(column);
             self.is_continued[index] = marker.starts_with(" -") && continues(&line[last_use..]);
-            let start = credential_start(line, marker, column);
-            let has_account = marker.to_ascii_lowercase().ends_with(ACCOUNT);
-            let start = if has_account { start.and_then(|start| after_account(line, start)) } else { start };
+            let start = if marker.ends_with(ACCOUNT) {
+                let account = credential_start(&line.to_ascii_lowercase(), marker, column);
+                account.and_then(|account| after_account(line, account))
+            } else {
+                credential_start(line, marker, column)
+            };
             found.extend(start.map(|value| (command, value)));
         }
         found

@@ -838,6 +838,7 @@ mod tests {
         "stringData: XXXX",
         "net user keep XXXX /add\nkeep",
         "NET USER /keep \"keep keep\" \"XX XX\" /keep",
+        "Net User keep XXXX\nkeep",
         "net.exe user keep /keep XXXX\r\nkeep",
         "tailscale up --authkey=XXXX\nkeep",
         "git clone https://ghp_XX000000000000000000@keep",

@@ -109,6 +109,7 @@ describe("a random resource with a credential's name", () => {
   test.each([
     ["random_id.db_password", { id: "mk_Qew", b64_url: "mk_Qew", hex: "9a4fd07b", dec: "2588921979" }],
     ["module.a.random_uuid.api_key", { id: "7c9e6679-7425-40de-944b-e07fc1f90ae7" }],
+    ["random_id.db_password_billing", { hex: "9a4fd07b" }],
     ["random_pet.passphrase", { id: "vocal-mule" }],
     ["random_integer.token", { id: "481516", result: 481516 }],
   ])("is hidden if %s is destroyed", (address, values) => {
@@ -133,10 +134,35 @@ describe("a random resource with a credential's name", () => {
   });
 });
 
-test.each(["DB_PASSWORD_PROD", "apiKeyOld", "DB_PASS_EU_STAGING"])("the copies of %s are hidden", (name) => {
+test.each([
+  "DB_PASSWORD_PROD",
+  "apiKeyOld",
+  "DB_PASS_EU_STAGING",
+  "DB_PASSWORD_EU1",
+  "dbPasswordBilling",
+  "SMTP_PASS_BILLING",
+  "JWT_SECRET_BILLING",
+])("the copies of %s are hidden", (name) => {
   expect(printed(withVariables({ [name]: "Sunshine_123" }), copyOf("Sunshine_123"))).not.toContain(
     "Sunshine",
   );
+});
+
+test.each([
+  ["PASSWORD_POLICY", "strict-v2"],
+  ["PASSWORD_POLICY_BILLING", "strict-v2"],
+  ["DB_PASSWORD_REGION", "eu-west-1"],
+  ["PASSWORD_HELP", "https://shop.example/help"],
+])("the copies of %s are printed", (name, value) => {
+  expect(printed(withVariables({ [name]: value }), copyOf(value))).toContain(`b ${value}`);
+});
+
+test.each([
+  ["app:Xk29ab34CdEf", "Xk29ab34CdEf"],
+  [btoa("Tr0ub4dor&3xyz9q"), "Tr0ub4dor&3xyz9q"],
+])("the secret in the credential %s is followed", (credential, secret) => {
+  for (const name of ["DB_CREDENTIALS", "DB_CREDENTIALS_PROD"])
+    expect(printed(withVariables({ [name]: credential }), copyOf(secret))).not.toContain(secret);
 });
 
 test("a parameter's name decides on its insecure_value, however many attributes it has", () => {
