@@ -299,6 +299,27 @@ describe("a module call that gains or loses its instance keys gets one block", (
       new Set(["from = module.shop"]),
     ]);
   });
+
+  test.each([[["queue"]], [["queue", "role"]]])(
+    "unless the database is another instance's than %j",
+    (others) => {
+      const instance = (module: string, action: Member["action"], ofDatabase: string, ofOthers: string) =>
+        ["database", ...others].map((name) => ({
+          address: `${module}.terraform_data.${name}`,
+          action,
+          trigger: `${name === "database" ? ofDatabase : ofOthers}-${name}`,
+        }));
+      const plan = asJson([
+        ...instance("module.shop[0]", "delete", "eu", "eu"),
+        ...instance("module.shop[1]", "delete", "us", "us"),
+        ...instance("module.shop", "create", "us", "eu"),
+      ]);
+      const snippets = JSON.stringify(review(plan).resources.flatMap(({ fixes }) => fixes));
+      expect(new Set(snippets.match(/(?<=from = module\.shop)[^\\]+/g))).toEqual(
+        new Set(["[1].terraform_data.database", ...others.map((name) => `[0].terraform_data.${name}`)]),
+      );
+    },
+  );
 });
 
 test("an object that two addresses destroy is not moved", () => {

@@ -216,8 +216,13 @@ impl<'o> Blocks<'o> {
                 && (keeps_place || may_follow_call)
         };
 
+        // If a call loses its keys, moving one instance would put its member where a candidate from another one belongs.
+        let instances = format!("{}[", without_last_key(from));
+        let is_rival =
+            |object: ChangeId| changes_repetition && changes[object].address.starts_with(&instances);
         let is_free = |slot: &ChangeId| {
-            let object = matching.origin[*slot].filter(|object| object.doubt.is_none());
+            let object =
+                matching.origin[*slot].filter(|object| object.doubt.is_none() || is_rival(object.change));
             !self.is_in_state(*slot)
                 && object.is_none_or(|object| {
                     changes[object.change].address.strip_prefix(from)
