@@ -63,9 +63,11 @@ function compareMaskedPlans(old: PlainPlan, now: PlainPlan): ComparedPlans {
   };
 }
 
-/** Pulumi lists each resource of a refresh as read. Terraform lists none. */
-const isRefreshOnly = ({ resources }: PlainPlan): boolean =>
-  resources.length > 0 && resources.every(({ happens }) => happens?.action === "read");
+/** Pulumi lists each resource of a refresh as read. An ordinary plan that only reads, as for a `check` block, omits the rest. */
+const isRefreshOnly = ({ resources, stacks }: PlainPlan): boolean =>
+  resources.length > 0 &&
+  resources.every(({ happens }) => happens?.action === "read") &&
+  !stacks.some(({ omitsUnchanged }) => omitsUnchanged);
 
 /** Whether the new plan would list the resource if it still had that change. */
 function isAbsenceConclusive(resource: Resource | null, old: PlainPlan, now: PlainPlan): boolean {
@@ -173,10 +175,10 @@ function fateOf(old: Resource | null, now: Resource | null, missing: Fate): Fate
   if (old === null || !isLost(old)) return "new";
   if (now === null) return missing;
   if (now.deferred !== null) return "open";
-  if (!isDestroyed(old)) return fateOfLossyUpdate(now);
-
   // If the new plan creates the resource, it does not show what happens to the old object.
-  if (isCreated(now)) return "open";
+  if (isCreated(now) && !isCreated(old)) return "open";
+
+  if (!isDestroyed(old)) return fateOfLossyUpdate(now);
   if (!isDestroyed(now)) return "gone";
   const { action } = happensTo(now);
   if (action === happensTo(old).action) return "same";
