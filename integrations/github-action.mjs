@@ -193,6 +193,7 @@ async function comment(host, body, report) {
       stepMarker: stepMarker(stepNames(host), variable(host, "GITHUB_WORKSPACE")),
       origin: originOf({
         paths: [...inputList(host, "baseline"), ...inputList(host, "plan")],
+        roots: [variable(host, "RUNNER_TEMP"), variable(host, "GITHUB_WORKSPACE")],
         report: report.body,
         commit: variable(host, "GITHUB_SHA"),
         run: variable(host, "GITHUB_RUN_ID"),

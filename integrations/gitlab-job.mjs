@@ -67,9 +67,11 @@ export async function runJob(host, args) {
  */
 function originIn({ env }, args, report) {
   const { CI_PIPELINE_SOURCE, CI_PIPELINE_ID, CI_UPSTREAM_PIPELINE_ID, CI_COMMIT_SHA, CI_JOB_ID } = env;
+  const { CI_PROJECT_DIR } = env;
   const isChild = CI_PIPELINE_SOURCE === "parent_pipeline";
   return originOf({
     paths: args.filter((arg) => !arg.startsWith("-")),
+    roots: [CI_PROJECT_DIR],
     report,
     commit: CI_COMMIT_SHA,
     run: isChild ? CI_UPSTREAM_PIPELINE_ID || CI_COMMIT_SHA : CI_PIPELINE_ID,

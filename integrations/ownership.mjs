@@ -27,12 +27,21 @@ const ORIGIN_LINE = /^.*\n<!-- whyreplace origin (.*) -->/;
 const DATA_LOSS_TITLE = /^(?:<!--.*\n)+#.*data loss/i;
 
 /**
- * @param {{ paths: string[], report: string, commit?: string | undefined } & Partial<Record<"run" | "pipeline" | "attempt", string | undefined>>} step
+ * @typedef {object} Step
+ * @property {string[]} paths
+ * @property {(string | undefined)[]} roots The checkout and the temporary directory, which vary between runners.
+ * @property {string} report
+ */
+
+/**
+ * @param {Step & Partial<Record<"commit" | "run" | "pipeline" | "attempt", string | undefined>>} step
  * @returns {Origin}
  */
-export function originOf({ paths, report, commit, run, pipeline = "", attempt = "" }) {
+export function originOf({ paths, roots, report, commit, run, pipeline = "", attempt = "" }) {
+  const withoutRoot = (/** @type {string} */ path) =>
+    path.slice(roots.find((root) => root && path.startsWith(root))?.length);
   return {
-    paths: digest(JSON.stringify(paths)),
+    paths: digest(JSON.stringify(paths.map(withoutRoot))),
     report: digest(report),
     // Local runners give every run the same ID.
     run: run ? digest(`${run} ${commit}`) : "",
@@ -59,6 +68,9 @@ function recordedOrigin({ body = "" }) {
 export const shares = (comment, origin, field) =>
   origin[field] !== "" && recordedOrigin(comment)[field] === origin[field];
 
+/** @type {(comment: Comment) => boolean} */
+const warnsOfLoss = ({ body = "" }) => DATA_LOSS_TITLE.test(body);
+
 /**
  * Whether the comment has the current result of another job or step.
  * @param {Comment} comment
@@ -72,7 +84,7 @@ export function isOfOtherJob(comment, origin) {
 
   const isOfThisAttempt = same("attempt") || !same("pipeline");
   // If only this job is run again, no other would restore its warning.
-  const isOtherWarning = !same("paths") && !same("report") && DATA_LOSS_TITLE.test(comment.body ?? "");
+  const isOtherWarning = !same("paths") && !same("report") && warnsOfLoss(comment);
   return isOfThisAttempt || isOtherWarning;
 }
 
@@ -88,10 +100,13 @@ export function commentToReplace(comments, origin) {
     if (closer.length > 0) candidates = closer;
   }
 
+  // A job that is run again cannot tell its comment from another with the same paths. Keep the warning among them.
+  const dispensable = candidates.find((comment) => !(shares(comment, origin, "run") && warnsOfLoss(comment)));
+
   // A child pipeline that is triggered again looks like another job. Do not post a copy of its report.
   const isCopy = (/** @type {Comment} */ comment) =>
     shares(comment, origin, "paths") &&
     shares(comment, origin, "report") &&
     !shares(comment, origin, "pipeline");
-  return candidates[0] ?? comments.find(isCopy);
+  return dispensable ?? candidates[0] ?? comments.find(isCopy);
 }

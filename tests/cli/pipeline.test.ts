@@ -2,7 +2,7 @@
 /** @module-tag smoke */
 
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -253,6 +253,24 @@ describe.each(Object.entries({ github, gitlab }))("%s: jobs with one marker", (_
     expect(results()).toEqual(["empty.json"]);
   });
 
+  test("replace their own warning if they are run again on another runner", async () => {
+    for (const [attempt, plan] of (["loss.json", "empty.json"] as const).entries()) {
+      const root = join(cwd, `runner-${attempt}`);
+      mkdirSync(root, { recursive: true });
+      writeFileSync(join(root, "plan.json"), FILES[plan]);
+      const env = { ...sharedJob(PROD, 1, attempt), RUNNER_TEMP: root, CI_PROJECT_DIR: root };
+      await report(join(root, "plan.json"), { env });
+    }
+    expect(results()).toEqual(["empty.json"]);
+  });
+
+  test("keep a warning if a job with the same path is run again, with another result", async () => {
+    await check("loss.json", "plan.json", sharedJob(PROD, 1));
+    await check("empty.json", "plan.json", sharedJob(DEV, 1));
+    await check("safe.json", "plan.json", sharedJob(DEV, 1, 2));
+    expect(results()).toEqual(["loss.json", "safe.json"]);
+  });
+
   test("include two commands of one job", async () => {
     await check("loss.json", "plan.json", sharedJob(PROD, 1));
     await check("empty.json", "plan.json", sharedJob(PROD, 1));
@@ -476,7 +494,7 @@ test("the action gates two streams of manifests, and prints the entry that appro
   expect((await github("new.json", { env })).status).toBe(1);
   expect(read("output")).not.toMatch(/^delete=\d/m);
 
-  const entry = JSON.parse(/\{"address".*\}/.exec(comments[0]?.body ?? "")?.[0] ?? "");
+  const entry = JSON.parse(/\{"stack".*\}/.exec(comments[0]?.body ?? "")?.[0] ?? "");
   write("allow.json", [{ ...entry, reason: "Unused", until: "2099-01-01" }]);
   expect((await github("new.json", { env: { ...env, INPUT_ALLOW: "allow.json" } })).status).toBe(0);
   expect(comments).toMatchObject([{ body: expect.stringContaining("**Gate passed") }]);
