@@ -124,10 +124,12 @@ fn is_own_name(key: &str, r#type: &str) -> bool {
 
 /// Like `strip_suffix`, but ignores letter case and underscores.
 fn without_ending<'t>(text: &'t str, ending: &str) -> Option<&'t str> {
-    let mut letters = ending.chars().rev().filter(|letter| *letter != '_');
-    letters.try_fold(text, |rest, letter| {
-        rest.trim_end_matches('_').strip_suffix(|last: char| last.eq_ignore_ascii_case(&letter))
-    })
+    let mut letters = text.bytes().enumerate().rev().filter(|(_, letter)| *letter != b'_');
+    let mut start = text.len();
+    for wanted in ending.bytes().rev().filter(|letter| *letter != b'_') {
+        (start, _) = letters.next().filter(|(_, letter)| letter.eq_ignore_ascii_case(&wanted))?;
+    }
+    text.get(..start)
 }
 
 /// Whether a type is of Terraform's or Pulumi's `random` provider.
