@@ -152,6 +152,8 @@ test.each([
   ["PASSWORD_POLICY", "strict-v2"],
   ["PASSWORD_POLICY_BILLING", "strict-v2"],
   ["DB_PASSWORD_REGION", "eu-west-1"],
+  ["SECRET_REPLICA", "eu-west-1"],
+  ["secrets_primary", "eu-west-1"],
   ["PASSWORD_HELP", "https://shop.example/help"],
 ])("the copies of %s are printed", (name, value) => {
   expect(printed(withVariables({ [name]: value }), copyOf(value))).toContain(`b ${value}`);
