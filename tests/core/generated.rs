@@ -182,11 +182,12 @@ const USAGE: &str = r#"
 | `env[name="PORT"].value` | A property of one element in a `keyed` list |
 | `policy.Statement[*].Action` | A value inside a string, if `policy` has a keyword such as `json` or `yaml`. `secret` needs neither. |
 
-There is no recursive wildcard. If an API returns strings at every depth, add `string` to one path for each level: `*`, `*.*`
+Only `secret` has a recursive wildcard. If an API returns strings at every depth, add `string` to one path for each level: `*`, `*.*`
 and `*.*.*`. Keep a path's other keywords, as in `"*": ["string", "immutable"]`. A scalar with its own normalizer needs `string`
 last. These rules also apply inside `json` and `yaml` strings, where types may matter.
 
-In a quoted key, write `\"`, `\\` and `\*` for those literal characters.
+In a quoted key, write `\"`, `\\` and `\*` for those literal characters. Key names in paths and arguments match in their exact
+letter case, even under `keys-case-insensitive`.
 
 A key with dots needs its quotes: `config.sasl.login` is a nested property, and `config["sasl.login"]` is one key.
 
@@ -202,11 +203,10 @@ changed key by a typo or by its quotes, or if its path does not fit a changed va
 
 If a value can have either shape, give it its own cost, such as `"config": "mutable"`.
 
-Only `secret` also matches without the quotes, within these limits:
-
-- The rule must spell the whole key, or end it with `*`. `config.sasl.*` hides `config["sasl.login"]`, but `config.sasl` does not.
-- The rule's other keywords, including `hashed`, do not apply to that key.
-- A key that starts with a dot always needs its quotes.
+Only `secret` accepts `disks.0.key`, `$.name`, `$..name`, `**.name` and a key without its quotes. If its path matches nothing
+in a resource, it matches by its keys at any depth: `variables.LICENSE` hides `environment[0].variables.LICENSE`, and `config.sasl`
+hides `config["sasl.login"]`. A written index or selector still selects. The rule's other keywords, including `hashed`, apply only
+to the path as written.
 
 ## Precedence
 
