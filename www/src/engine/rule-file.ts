@@ -1,7 +1,7 @@
 import { type Diagnostic, rulesIn } from "whyreplace";
 import { mergeRules, readRuleFile, setWords } from "#package/bridge/rules.js";
-import { describeKeyword } from "../rules/keywords.js";
 import { NO_RULES } from "./inputs.js";
+import { describeKeyword } from "./keywords.js";
 import { readSource, textOf } from "./source.js";
 
 export interface RuleFileText {

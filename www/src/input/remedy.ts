@@ -13,7 +13,7 @@ export interface TriedRemedy extends Pick<Inputs, Side> {
   readonly untriedNew: string;
 }
 
-interface Owner {
+interface RemedyOwner {
   readonly context: Context;
   readonly isPlan: boolean;
   readonly panels: Panels;
@@ -22,10 +22,10 @@ interface Owner {
   edit(inputs: Partial<Inputs>): void;
 }
 
-export class Remedy {
+export class RemedyTrial {
   tried: TriedRemedy | undefined;
 
-  constructor(private readonly input: Owner) {}
+  constructor(private readonly input: RemedyOwner) {}
 
   /** New as it was before any remedy was tried. It outlasts answers, but not an edit to either document. */
   get untriedNew(): string | undefined {

@@ -8,7 +8,7 @@ import type { Context } from "../ui/context.js";
 import { History } from "./history.js";
 import type { Opener } from "./opener.js";
 import type { Panels } from "./panels.js";
-import type { Remedy, TriedRemedy } from "./remedy.js";
+import type { RemedyTrial, TriedRemedy } from "./remedy.js";
 import type { ResourceSettings } from "./resource-settings.js";
 import { NEW_SCOPE, type SettingsScope } from "./settings-scope.js";
 import type { InactiveTab, Tabs } from "./tabs.js";
@@ -21,11 +21,11 @@ interface Snapshot extends Inputs {
   tried: TriedRemedy | undefined;
 }
 
-interface Owner {
+interface UndoOwner {
   readonly context: Context;
   readonly opener: Opener;
   readonly panels: Panels;
-  readonly remedy: Remedy;
+  readonly remedy: RemedyTrial;
   readonly rules: RulesController;
   readonly settings: ResourceSettings;
   readonly tabs: Tabs;
@@ -41,7 +41,7 @@ export class Undo {
   /** A scope is restored with its snapshot, but a change to it is no undo step. */
   readonly #scopes = new WeakMap<Snapshot, SettingsScope>();
 
-  constructor(private readonly input: Owner) {}
+  constructor(private readonly input: UndoOwner) {}
 
   /** Starts an undo step. Consecutive changes in one `run` are one step. */
   record(run?: string): void {

@@ -3,11 +3,11 @@
 import { html } from "lit";
 import { live } from "lit/directives/live.js";
 import type { Family, WordDescription } from "whyreplace";
+import { describeKeyword, KEYWORDS } from "../engine/keywords.js";
 import type { KeywordEdit } from "../engine/rule-edits.js";
 import { inputValue } from "../ui/fields.js";
 import { showIf, type View } from "../ui/text.js";
 import type { RuleEditor } from "./controller.js";
-import { describeKeyword, KEYWORDS } from "./keywords.js";
 import { isMatching } from "./matching.js";
 
 interface Menu {
