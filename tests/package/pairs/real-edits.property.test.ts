@@ -106,8 +106,9 @@ test.each([
 });
 
 test("another endpoint of a Google API is an edit", () => {
-  const [old, now] = ["us-east1", "europe-west1"].map((region) => ({
+  const inRegion = (region: string) => ({
     endpoint: `https://${region}-pubsub.googleapis.com/v1/projects/shop/topics/orders`,
-  }));
-  expect(compare(old, now).findings).toMatchObject([{ reallyChanges: "yes", suggestion: null }]);
+  });
+  const { findings } = compare(inRegion("us-east1"), inRegion("europe-west1"));
+  expect(findings).toMatchObject([{ reallyChanges: "yes", suggestion: null }]);
 });
