@@ -81,7 +81,7 @@ describe("a resource", () => {
     const row = shown.row("partitions");
     expect(await row.locator(".flag").count()).toBe(1);
     expect(await row.locator(".message").innerText()).toContain("partitions");
-    const label = row.locator(".choices label").last();
+    const label = row.locator(".choices label:has(select)").last();
     const [one, two] = [await label.boundingBox(), await label.locator("select").boundingBox()];
     // Its purpose fits on one line.
     expect(one?.height).toBe(two?.height);
