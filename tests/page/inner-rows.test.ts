@@ -128,7 +128,7 @@ test("a rule that several elements share states all of its conditions", async ()
 test("if a rule merges the rows of a string, its row gets the focus", async () => {
   await compare(retry({ delay: 1, limit: 5 }), retry({ delay: 2, limit: 6 }));
   await shown.open("retry.limit");
-  await shown.after(() => choose(page.locator(".choices select").first(), "secret"));
+  await shown.after(() => page.getByRole("checkbox", { name: "Secret: retry" }).click());
 
   await expect.poll(() => shown.attributes("tbody:focus-within", "data-row")).toEqual(["retry"]);
 });
