@@ -2,7 +2,7 @@
 /** @module-tag browser */
 
 import { beforeEach, expect, test } from "vitest";
-import { choose, Site, violations } from "../support/browser/page.js";
+import { Site, violations } from "../support/browser/page.js";
 
 const site = await Site.open();
 const shown = await site.tab();
