@@ -30,7 +30,9 @@ async function expectReadable(plan: string): Promise<void> {
 
   for (const filter of await page.locator(".filter input").all()) {
     await filter.check();
-    expect(await statements()).toEqual(unfiltered);
+    // A fold also says how many of its resources match, which plan-filters.test.ts checks.
+    const filtered = (await statements()).map((each) => each.replace(/\b\d+ of (?=\d+ \S* ?resources)/, ""));
+    expect(filtered).toEqual(unfiltered);
   }
 
   await inspector.filter("All").check();
