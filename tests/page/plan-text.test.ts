@@ -12,8 +12,14 @@ import { changedAddresses, terminalValues } from "../support/terminal-values.js"
 const { page, inspector } = await sharedInspector();
 await init();
 
+/** A filtered fold also says how many of its resources match, which plan-filters.test.ts checks. */
+const MATCH_COUNT = /\b\d+ of (?=\d+ \S* ?resources)/;
+
 /** The text of each cause and each row, whether or not it is hidden. */
-const statements = () => inspector.texts(".plan-summary, .plan-card > header, .row-content");
+async function statements(): Promise<string[]> {
+  const texts = await inspector.texts(".plan-summary, .plan-card > header, .row-content");
+  return texts.map((text) => text.replace(MATCH_COUNT, ""));
+}
 
 async function expectReadable(plan: string): Promise<void> {
   const report = review(plan, { facts });
@@ -30,9 +36,7 @@ async function expectReadable(plan: string): Promise<void> {
 
   for (const filter of await page.locator(".filter input").all()) {
     await filter.check();
-    // A fold also says how many of its resources match, which plan-filters.test.ts checks.
-    const filtered = (await statements()).map((each) => each.replace(/\b\d+ of (?=\d+ \S* ?resources)/, ""));
-    expect(filtered).toEqual(unfiltered);
+    expect(await statements()).toEqual(unfiltered);
   }
 
   await inspector.filter("All").check();
