@@ -30,8 +30,10 @@ export function externalPath(name: string): string {
 
 const committedPath = (name: string): string => join(COMMITTED, `${name}.gz`);
 
+export const isCommitted = (name: string): boolean => existsSync(committedPath(name));
+
 export function isAvailable(name: string): boolean {
-  return existsSync(committedPath(name)) || EXTERNAL_CORPUS !== undefined;
+  return isCommitted(name) || EXTERNAL_CORPUS !== undefined;
 }
 
 export function readPlan(name: string): Buffer {
@@ -41,10 +43,11 @@ export function readPlan(name: string): Buffer {
 
 /** The JSON plans in a folder of either corpus, by their names for `readPlan`. */
 export function plansIn(folder: string): string[] {
-  const directories = [COMMITTED, EXTERNAL_CORPUS]
-    .flatMap((corpus) => (corpus ? join(corpus, folder) : []))
-    .filter(existsSync);
-  const files = directories.flatMap((directory) => readdirSync(directory));
+  const filesIn = (corpus?: string): string[] =>
+    corpus && existsSync(join(corpus, folder)) ? readdirSync(join(corpus, folder)) : [];
+
+  // `readPlan` reads only the compressed files of the committed corpus.
+  const files = [...filesIn(COMMITTED).filter((file) => file.endsWith(".gz")), ...filesIn(EXTERNAL_CORPUS)];
 
   const names = new Set(files.map((file) => file.replace(/\.gz$/, "")));
   const plans = [...names].filter((name) => name.endsWith(".json") && !EXPECTED_RESULTS.includes(name));

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { compare } from "whyreplace";
-import { isAvailable, plansIn, readPlan } from "../../support/corpus.js";
+import { isCommitted, plansIn, readPlan } from "../../support/corpus.js";
 import { scaled } from "../../support/sampling.js";
 import { seeded } from "../../support/seeded.js";
 
@@ -49,7 +49,7 @@ function stringsIn(value: unknown, key: string): Entry[] {
 
 /** One string of each key and format. */
 function recordedValues(): Entry[] {
-  const plans = FOLDERS.flatMap(plansIn).filter(isAvailable).sort();
+  const plans = FOLDERS.flatMap(plansIn).filter(isCommitted).sort();
   const strings = plans.flatMap((name) => stringsIn(JSON.parse(readPlan(name).toString()), "value"));
   const formatOf = (value: string) =>
     value
