@@ -15,7 +15,7 @@ for (const block of document.querySelectorAll<HTMLElement>(".code > pre")) {
   block.after(button);
 }
 
-/** Of a console block, returns only the commands, with their continued lines. */
+/** If the text is a console block, returns only its commands, with their continuation lines. */
 function withoutOutput(text: string): string {
   if (!text.startsWith("$ ")) return text;
   return [...text.matchAll(/^\$ ((?:.*\\\n)*.*)/gm)].map(([, command]) => command).join("\n");

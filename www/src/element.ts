@@ -16,7 +16,7 @@ class EmbeddedWhyReplace extends WhyReplace {
   static override readonly styles = [WhyReplace.styles, unsafeCSS(styles)];
 
   #markup: Markup = { stated: {}, block: {}, hasUnreadBlock: false, precomputed: undefined };
-  /** What a script has assigned. Each value outranks the markup, until its slot or attribute gets a new text. */
+  /** The properties that a script has assigned. Each value outranks the markup, until its slot or attribute gets a new text. */
   readonly #properties = new Map<InputName, unknown>();
   /** The HTML parser may add the children after the element. */
   readonly #childObserver = new MutationObserver(() => this.#readMarkup());

@@ -2,7 +2,7 @@
 
 use crate::model::HIDDEN;
 
-/// What tools, CI logs and people write in brackets in place of a value.
+/// The bracketed labels that tools, CI logs and people write in place of a value.
 const LABELS: [&str; 10] = [
     "hidden",
     "known after apply",

@@ -335,7 +335,7 @@ mod tests {
         );
     }
 
-    /// What a search finds and shows. One for copies uses no clues, even if there are no copies.
+    /// Returns the credentials and the redacted text. If `copies` is set, the search uses no clues.
     fn searched_with(copies: Option<Copies>, json: &str) -> (Vec<(String, NameKind)>, Option<String>) {
         let document = pulumi_value::read(json.into(), Limits::default()).unwrap();
         let mut found = Vec::new();

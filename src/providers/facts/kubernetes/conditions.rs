@@ -32,7 +32,7 @@ pub fn can_only_grow(claim: Field) -> bool {
     new >= old || capacity.is_none_or(|capacity| new <= capacity)
 }
 
-/// What [`can_only_grow`] leaves open.
+/// Judges the size changes of a volume claim that [`can_only_grow`] does not decide.
 fn resized_claim(claim: Field) -> Option<ResultAndWhen> {
     let size = claim.at(CLAIM_SIZE);
     let (Some(old), Some(new)) = (bytes(size.live), bytes(size.manifest)) else {
