@@ -89,7 +89,7 @@ impl Arguments {
             Arguments::Reason(choices) => {
                 format!("{} (optional), and an optional reason in double quotes", choice(choices))
             }
-            Arguments::Value => "a string, a number, true, false or null".to_owned(),
+            Arguments::Value => "a string in double quotes, a number, true, false or null".to_owned(),
             Arguments::AnyValues => "zero or more values".to_owned(),
             Arguments::UnsetValues => "zero or more values, or `{}`".to_owned(),
             Arguments::Values => "two or more values".to_owned(),

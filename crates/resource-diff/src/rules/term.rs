@@ -294,9 +294,9 @@ mod tests {
     fn says_what_a_word_takes() {
         let table = [
             ("integer(3)", "`integer` takes no arguments"),
-            ("default", "`default` takes a string, a number, true, false or null"),
-            ("default(a)", "`default` takes a string, a number, true, false or null"),
-            ("default(1, 2)", "`default` takes a string, a number, true, false or null"),
+            ("default", "`default` takes a string in double quotes, a number, true, false or null"),
+            ("default(a)", "`default` takes a string in double quotes, a number, true, false or null"),
+            ("default(1, 2)", "`default` takes a string in double quotes, a number, true, false or null"),
             (
                 "default([])",
                 "use `empty-is-missing` to treat an empty list or object as unset, and add `optional` to detect its drift",
