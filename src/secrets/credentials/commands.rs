@@ -1,12 +1,15 @@
 //! Finds the credentials among a command's arguments, as in `curl -u deploy:secret`.
 
+/// The characters between the words of a command.
+pub const BLANKS: [char; 2] = [' ', '\t'];
+
 /// Precedes a credential that is piped into a command.
 const PIPED: &str = "echo ";
 
-/// Ends a command of Windows, which ignores letter case. Its arguments are an account and its password.
+/// Follows a command of Windows, which ignores letter case. Its arguments are an account and its password.
 const ACCOUNT: &str = " user ";
 
-/// A word on a line, and the text after which the rest of that line holds a credential.
+/// A word on a line, and the text after which the rest of that line holds a credential. A space also matches a tab.
 pub const COMMANDS: [(&str, &str); 15] = [
     ("curl", " -u "),
     ("curl", " --user "),
@@ -21,13 +24,16 @@ pub const COMMANDS: [(&str, &str); 15] = [
     ("rabbitmqctl", " add_user "),
     ("requirepass", "requirepass "),
     ("machine", " password "),
-    ("net", "net user "),
-    ("net.exe", "net.exe user "),
+    ("net", ACCOUNT),
+    ("net.exe", ACCOUNT),
 ];
+
+/// `net` alone is too common for a clue. A tab is one anyway.
+const NET_CLUES: [&str; 2] = ["net user ", "net  "];
 
 /// A text has one of these if it has a command's credential.
 pub fn command_clues<'c>() -> impl Iterator<Item = &'c str> {
-    COMMANDS.into_iter().map(|(command, marker)| if marker.starts_with(command) { marker } else { command })
+    COMMANDS.into_iter().map(|(command, _)| command).filter(|command| *command != "net").chain(NET_CLUES)
 }
 
 /// A command, and the column at which its credential starts.
@@ -36,7 +42,7 @@ pub type CommandCredential = (&'static str, usize);
 /// Reads a text line by line. Both arrays follow the order of [`COMMANDS`].
 #[derive(Default)]
 pub struct CommandScanner {
-    /// Each command is read once per line, which keeps the search linear.
+    /// A command that searches its whole line is read once per line, which keeps the search linear.
     is_seen: [bool; COMMANDS.len()],
     /// Whether a backslash continues the command's options on the next line.
     is_continued: [bool; COMMANDS.len()],
@@ -50,7 +56,8 @@ impl CommandScanner {
         let mut found = Vec::new();
         for ((command, marker), is_continued) in COMMANDS.into_iter().zip(&mut self.is_continued) {
             if *is_continued {
-                found.extend(continued_option(line, marker).map(|value| (command, value)));
+                found
+                    .extend(continued_option(&line.replace('\t', " "), marker).map(|value| (command, value)));
                 *is_continued = continues(line);
             }
         }
@@ -61,21 +68,21 @@ impl CommandScanner {
     pub fn read_word(&mut self, line: &str, word: &str, column: usize) -> Vec<CommandCredential> {
         let mut found = Vec::new();
         for (index, &(command, marker)) in COMMANDS.iter().enumerate() {
-            let is_command =
-                word == command || (word.eq_ignore_ascii_case(command) && marker.ends_with(ACCOUNT));
-            if !is_command || self.is_seen[index] {
+            if !word.eq_ignore_ascii_case(command) {
+                continue;
+            }
+            if marker == ACCOUNT {
+                found.extend(account_password(line, column + word.len()).map(|value| (command, value)));
+                continue;
+            }
+            if word != command || self.is_seen[index] {
                 continue;
             }
             self.is_seen[index] = true;
 
             let last_use = line.rfind(command).unwrap_or(column);
             self.is_continued[index] = marker.starts_with(" -") && continues(&line[last_use..]);
-            let start = if marker.ends_with(ACCOUNT) {
-                let account = credential_start(&line.to_ascii_lowercase(), marker, column);
-                account.and_then(|account| after_account(line, account))
-            } else {
-                credential_start(line, marker, column)
-            };
+            let start = credential_start(&line.replace('\t', " "), marker, column);
             found.extend(start.map(|value| (command, value)));
         }
         found
@@ -92,9 +99,16 @@ fn credential_start(line: &str, marker: &str, command_column: usize) -> Option<u
     Some(start? + marker.len())
 }
 
-/// Locates the password in arguments such as `admin PASSWORD /add`. Options may be anywhere, and `*` asks for a prompt.
-fn after_account(line: &str, start: usize) -> Option<usize> {
-    let mut rest = line[start..].trim_start();
+/// Locates the password in arguments such as `user admin PASSWORD /add`. Options may be anywhere, and `*` asks for a prompt.
+fn account_password(line: &str, command_end: usize) -> Option<usize> {
+    let subcommand = ACCOUNT.trim_ascii();
+    let (first, after) =
+        line[command_end..].strip_prefix(BLANKS)?.trim_start().split_at_checked(subcommand.len())?;
+    if !first.eq_ignore_ascii_case(subcommand) {
+        return None;
+    }
+
+    let mut rest = after.strip_prefix(BLANKS)?.trim_start();
     let mut has_account = false;
     while !rest.is_empty() && !rest.starts_with(['*', '&', '|', '>', ';', '#']) {
         let is_option = rest.starts_with('/');
@@ -103,7 +117,7 @@ fn after_account(line: &str, start: usize) -> Option<usize> {
         }
 
         let quoted = rest.strip_prefix('"').and_then(|inside| inside.split_once('"'));
-        let (argument, after) = quoted.or_else(|| rest.split_once(' '))?;
+        let (argument, after) = quoted.or_else(|| rest.split_once(BLANKS))?;
         if argument.ends_with(';') {
             return None;
         }

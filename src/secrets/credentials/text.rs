@@ -3,7 +3,7 @@
 //! The language of the text is unknown, so a value ends only where it would end in all of them: at its closing quote, or
 //! else after its line and all lines that may continue it.
 
-use super::commands::CommandScanner;
+use super::commands::{BLANKS, CommandScanner};
 use super::generated::{MIN_LENGTH, MIN_TOKEN, generated_words, looks_generated};
 use super::urls::{SCHEME_END, url_passwords};
 use super::yaml_block::{QUOTES, describes_secret, redacted_parts};
@@ -121,6 +121,11 @@ fn located(text: &str, text_kind: TextKind) -> Vec<FoundCredential> {
 
     for (assignment, kind) in candidates {
         let Some(value) = scanner.value_of(assignment, kind) else { continue };
+        // Such a name is no reason to hide a list, or a value whose end is unclear.
+        if kind == NameKind::QualifiedKey && !kind.holds(&text[value.clone()]) {
+            continue;
+        }
+
         let is_yaml_block = assignment.separator == Separator::Colon && value.start > assignment.line.end;
         if text_kind == TextKind::Message {
             found.extend(scanner.part_in_message(assignment, value).map(|part| (part, kind)));
@@ -368,7 +373,9 @@ impl<'t> TextScanner<'t> {
         let kind = if assignment.name == "data" {
             self.manifests.binary_search(&assignment.document).ok().map(|_| NameKind::Related)?
         } else if is_variable_value(assignment.name) {
-            self.variables.iter().take(MAX_CANDIDATES).find(|(item, _)| *item == assignment.item)?.1
+            let labels =
+                self.variables.iter().take(MAX_CANDIDATES).filter(|(item, _)| *item == assignment.item);
+            labels.map(|(_, kind)| *kind).max()?
         } else {
             assignment.kind
         };
@@ -613,12 +620,11 @@ fn ends_with_continuation(text: &str) -> bool {
 
 /// Parses what follows a name. Returns the text from the start of the value.
 fn separator<'t>(name: &str, kind: NameKind, before: &str, after: &'t str) -> Option<(Separator, &'t str)> {
-    let spaces = [' ', '\t'];
     let unquoted = after.trim_start_matches(['"', '\'', '\\', ']']);
-    let rest = unquoted.trim_start_matches(spaces);
+    let rest = unquoted.trim_start_matches(BLANKS);
 
     if let Some(value) = [":=", "=>", "="].iter().find_map(|sign| rest.strip_prefix(sign)) {
-        return (!value.starts_with("= ")).then(|| (Separator::Equals, value.trim_start_matches(spaces)));
+        return (!value.starts_with("= ")).then(|| (Separator::Equals, value.trim_start_matches(BLANKS)));
     }
 
     if let Some(value) = rest.strip_prefix(':') {
@@ -629,7 +635,7 @@ fn separator<'t>(name: &str, kind: NameKind, before: &str, after: &'t str) -> Op
             || value.starts_with("\\n")
             || unquoted.len() < after.len()
             || is_quoted_header;
-        return is_pair.then(|| (Separator::Colon, value.trim_start_matches(spaces)));
+        return is_pair.then(|| (Separator::Colon, value.trim_start_matches(BLANKS)));
     }
 
     if before.ends_with('<')
@@ -643,7 +649,7 @@ fn separator<'t>(name: &str, kind: NameKind, before: &str, after: &'t str) -> Op
     }
 
     // Accept a space between a credential's name and a quoted value, as in SQL's `PASSWORD 'x'`.
-    (kind == NameKind::Credential && after.starts_with(' ') && rest.starts_with(QUOTES))
+    (kind == NameKind::Credential && after.starts_with(BLANKS) && rest.starts_with(QUOTES))
         .then_some((Separator::Equals, rest))
 }
 
@@ -840,6 +846,21 @@ mod tests {
         "NET USER /keep \"keep keep\" \"XX XX\" /keep",
         "Net User keep XXXX\nkeep",
         "net.exe user keep /keep XXXX\r\nkeep",
+        "net  user   keep  XXXX",
+        "NET.EXE   USER keep XXXX",
+        "net\tuser\tkeep\t/keep\tXXXX\nkeep",
+        "net user keep /active:yes && net user keep XXXX",
+        "curl\t-u\tadmin:XX\nkeep",
+        "curl  -u  admin:XX\nkeep",
+        "curl keep \\\n\t-u\tadmin:XX\nkeep",
+        "mysql\t-pXXXX\nkeep",
+        "requirepass\tXXXX\nkeep",
+        "machine\tkeep\tlogin\tkeep\tpassword\tXXXX",
+        "CREATE USER keep WITH PASSWORD\t'XXXX';",
+        "export STRIPE_KEY_BILLING=XX9f3c1ab47de05562\nkeep",
+        "- name: STRIPE_KEY_BILLING\n  value: XX9f3c1ab47de05562\n- keep",
+        "STRIPE_KEY_BILLING=XX9f3c1ab47de05562 node app.js\nkeep",
+        "- name: STRIPE_KEY_BILLING\n  type: SecureString\n  value: XXXX\n- keep",
         "tailscale up --authkey=XXXX\nkeep",
         "git clone https://ghp_XX000000000000000000@keep",
     ];
@@ -881,6 +902,10 @@ mod tests {
             "net user deploy * /add",
             "net user deploy %PASSWORD% /add",
             "the net cost per user and month",
+            "net  users of the shop",
+            "net\tuser\tdeploy\t/delete",
+            "SET FOREIGN_KEY_CHECKS=0;\n        DROP TABLE orders;",
+            "PRIMARY_KEY_COLUMNS:\n- customer\n- order",
             "password = os.getenv(\"DB_PASSWORD\")",
         ];
         assert_eq!(texts.into_iter().filter(|text| shown(text) != *text).collect::<Vec<_>>(), [""; 0]);
