@@ -30,6 +30,8 @@ const WRITTEN: Entry[] = Object.entries({
   location: "s3://shop-logs/web/current",
   description: "Ticket: #1234",
   notes: "Ticket: see #1234\nChannel: ask #alerts\n",
+  tickets: "Tickets:\n#1234\n  #alerts\n",
+  user_data: "#cloud-config\nhostname: web\n",
 });
 
 /** These rules ignore a part of the value by design, and their condition says so. */
