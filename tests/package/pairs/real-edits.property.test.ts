@@ -30,7 +30,7 @@ const WRITTEN: Entry[] = Object.entries({
   location: "s3://shop-logs/web/current",
   description: "Ticket: #1234",
   notes: "Ticket: see #1234\nChannel: ask #alerts\n",
-  tickets: "Tickets:\n#1234\n  #alerts\n",
+  tickets: "Tickets: open\n#1234\n  #alerts\n",
   user_data: "#cloud-config\nhostname: web\n",
 });
 
