@@ -119,7 +119,7 @@ impl AppliedFacts {
             for prior in [documents.first(), documents.get(2)].into_iter().flatten() {
                 let old = values_at(&[prior], root);
                 self.conditions.extend(evaluate(&self.facts, root, &old, &new));
-                self.conditions.extend(kubernetes::object_condition(&self.facts, &old, &new));
+                self.conditions.extend(kubernetes::object_condition(&self.facts, root, &old, &new));
             }
         }
 

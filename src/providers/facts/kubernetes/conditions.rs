@@ -13,11 +13,31 @@ pub const CLAIM_SIZE: &str = "spec.resources.requests.storage";
 pub fn object_condition(kind: &str, object: Field) -> Option<EvaluatedCondition> {
     let (path, (result, when)) = match kind {
         "PersistentVolumeClaim" => (CLAIM_SIZE, resized_claim(object)?),
-        "CustomResourceDefinition" => ("spec.versions", dropped_version(object)?),
+        "CustomResourceDefinition" => (versions_path(object), dropped_version(object)?),
         _ => return None,
     };
-    let path = Path(path.split('.').map(|key| Step::Key(key.to_owned())).collect());
-    Some(EvaluatedCondition { path, result, when: Some(when.to_owned()) })
+    Some(EvaluatedCondition { path: path_of(path), result, when: Some(when.to_owned()) })
+}
+
+/// Pulumi plans an update for these edits, which then fails. Only a replacement applies them, so the result is open.
+pub fn pulumi_condition(kind: &str, object: Field) -> Option<EvaluatedCondition> {
+    let size = object.at(CLAIM_SIZE);
+    let shrinks =
+        kind == "PersistentVolumeClaim" && can_only_grow(object) && bytes(size.manifest) < bytes(size.live);
+    let (path, when) = if shrinks {
+        (path_of(CLAIM_SIZE), "it decreases".to_owned())
+    } else {
+        let rejected =
+            object_condition(kind, object).filter(|each| each.result != ConditionResult::Update)?;
+        (rejected.path, rejected.when?)
+    };
+
+    let when = Some(format!("{when}: the API server then rejects Pulumi's update"));
+    Some(EvaluatedCondition { path, result: ConditionResult::Unknown, when })
+}
+
+fn path_of(dotted: &str) -> Path {
+    Path(dotted.split('.').map(|key| Step::Key(key.to_owned())).collect())
 }
 
 type ResultAndWhen = (ConditionResult, &'static str);
@@ -53,18 +73,38 @@ fn bytes(quantity: Option<Cursor>) -> Option<Decimal> {
 
 /// A definition must keep each version in its `status.storedVersions`. A manifest shows only the latest of them.
 fn dropped_version(definition: Field) -> Option<ResultAndWhen> {
-    let versions = definition.at("spec.versions");
-    let kept: Vec<String> = versions.manifest?.elements().filter_map(|each| each.text_of("name")).collect();
+    let kept = versions_of(definition.manifest?)?;
     let recorded =
         definition.key("status").live.map(|status| status.texts("storedVersions")).unwrap_or_default();
 
-    let results = versions.live?.elements().filter_map(|version| {
-        let name = version.text_of("name").filter(|name| !kept.contains(name))?;
-        if version.flag("storage") || recorded.contains(&name) {
+    let dropped = versions_of(definition.live?)?
+        .into_iter()
+        .filter(|(name, _)| kept.iter().all(|(other, _)| other != name));
+    let results = dropped.filter_map(|(name, is_storage)| {
+        if is_storage || recorded.contains(&name) {
             Some(ConditionResult::Replace)
         } else {
             recorded.is_empty().then_some(ConditionResult::Unknown)
         }
     });
     Some((results.max()?, "it drops a version that has ever been the storage version"))
+}
+
+/// Each version's name, and whether it is the storage version. In `v1beta1`, `spec.version` can stand for a list of one.
+fn versions_of(definition: Cursor) -> Option<Vec<(String, bool)>> {
+    let spec = definition.get("spec")?;
+    match spec.text_of("version") {
+        Some(only) if spec.elements_of("versions").next().is_none() => Some(vec![(only, true)]),
+        _ => {
+            let listed = spec.get("versions")?.elements();
+            Some(listed.filter_map(|each| Some((each.text_of("name")?, each.flag("storage")))).collect())
+        }
+    }
+}
+
+/// The field whose edit drops a version.
+fn versions_path(definition: Field) -> &'static str {
+    let version = definition.at("spec.version");
+    let is_only_version = version.is_set() && !definition.at("spec.versions").is_set();
+    if is_only_version && version.text() != version.live_text() { "spec.version" } else { "spec.versions" }
 }

@@ -111,13 +111,27 @@ pub fn object_facts(
     ObjectFacts { rules, origins: live_values.origins }
 }
 
-/// Evaluates the conditions of a manifest's kind that are not in the table.
-pub fn object_condition(facts: &TypeFacts, old: &[Cursor], new: &[Cursor]) -> Option<EvaluatedCondition> {
+/// Evaluates the conditions of a kind that are not in the table. `old` and `new` are the objects at `root`.
+pub fn object_condition(
+    facts: &TypeFacts,
+    root: &Path,
+    old: &[Cursor],
+    new: &[Cursor],
+) -> Option<EvaluatedCondition> {
     let (&[old], &[new]) = (old, new) else { return None };
-    if !facts.is_manifest || !old.is_map() || !new.is_map() {
+    if !old.is_map() || !new.is_map() {
         return None;
     }
-    conditions::object_condition(kind_of(facts), Field { live: Some(old), manifest: Some(new) })
+
+    let object = Field { live: Some(old), manifest: Some(new) };
+    let condition = if facts.is_manifest {
+        conditions::object_condition(kind_of(facts), object)
+    } else if facts.source.starts_with(PULUMI) {
+        conditions::pulumi_condition(kind_of(facts), object)
+    } else {
+        None
+    }?;
+    Some(EvaluatedCondition { path: Path([&root.0[..], &condition.path.0].concat()), ..condition })
 }
 
 /// Whether a rule needs the list to be compared by position. The answer about an open element does not.
