@@ -4,6 +4,7 @@ import { decidedOutcome, pairImpact } from "../bridge/source.js";
 import type { Outcome } from "../generated/types.js";
 import type { GateCondition } from "../model/gate.js";
 import { NO_IMPACT } from "../model/impact.js";
+import { isUnchangedLossyHook } from "../model/manifests.js";
 import type { Comparison, Report, Resource } from "../model/report.js";
 import { isPlan, resourcesOf } from "../model/resources.js";
 import { aboutData, aboutReplacements, meets } from "./conditions.js";
@@ -11,7 +12,15 @@ import { aboutData, aboutReplacements, meets } from "./conditions.js";
 /** For two documents, a gate tests what the stated rules and facts decide. Any doubt beyond that is an obstacle. */
 export function gatedResources(report: Report): readonly Resource[] {
   if (isPlan(report)) return report.resources;
-  return resourcesOf(report).map((resource) => withOutcome(resource, report, decidedOutcome(report)));
+  return resourcesOf(report).map((resource) => withOutcome(resource, report, gatedOutcome(report)));
+}
+
+/** Helm deletes a hook's data even if the hook is unchanged. That counts as an update, as for an edited one. */
+function gatedOutcome(report: Comparison): Outcome {
+  const decided = decidedOutcome(report);
+  return decided.action === "no-op" && isUnchangedLossyHook(report.conclusion)
+    ? { ...decided, action: "update" }
+    : decided;
 }
 
 /** The first condition that a replacement would meet. For a plan, that of any of its resources may. */

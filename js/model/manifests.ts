@@ -9,6 +9,12 @@ export const isOfStrays = (conclusion: Conclusion): boolean => hasReason(conclus
 /** Whether an object becomes a hook, so that Helm deletes it whatever its verdict is. */
 export const isDeletedByHelm = (conclusion: Conclusion): boolean => hasReason(conclusion, "helm-deletes");
 
+/** Whether an object has no change, but is a hook whose data Helm deletes in each upgrade. */
+export const isUnchangedLossyHook = (conclusion: Conclusion): boolean =>
+  conclusion.expected.action === "no-op" &&
+  hasReason(conclusion, "stored-data") &&
+  !isDeletedByHelm(conclusion);
+
 /** Whether the old object of a stream was read from a cluster, and so always has keys that New omits. */
 export const hasLiveOld = (conclusion: Conclusion): boolean => hasReason(conclusion, "live-old");
 

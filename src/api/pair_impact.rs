@@ -2,7 +2,7 @@
 
 use crate::pair::{ComparedPair, data_at_stake};
 use crate::plan::{assess_documents_destruction, assess_documents_update};
-use crate::providers::kubernetes::helm::is_hook_deleted_by_upgrade;
+use crate::providers::kubernetes::helm::data_of_deleted_hook;
 use crate::read::ENTRY_PROFILE;
 use crate::schema::{Action, Conclusion, DataLoss, Impact, KeyReason, KeyReasonKind, ReasonDetail, Stake};
 use resource_diff::syntax::cursor::Cursor;
@@ -14,15 +14,14 @@ pub fn update_impact(pair: &ComparedPair) -> Option<(Impact, Option<Stake>)> {
 
 /// The API server would update a hook that holds data, but Helm deletes it instead.
 fn deleted_hook_impact(pair: &ComparedPair) -> Option<(Impact, Option<Stake>)> {
-    let resource = pair.shown().resource();
-    let [old, new] = [&resource.documents.old, &resource.documents.new].map(|side| Cursor::root(side));
-    if !is_hook_deleted_by_upgrade(old, new) || data_at_stake(&pair.differences(&resource)).is_none() {
-        return None;
-    }
-
+    let lost = lost_with_hook(pair)?;
     let (impact, stake) = destruction_impact(pair);
-    let lost = "everything in it, because Helm deletes this hook in an upgrade";
-    Some((Impact { data_loss: DataLoss::Yes, ..impact }, Some(Stake { lost, ..stake? })))
+    Some((Impact { data_loss: DataLoss::Yes, ..impact }, stake.map(|stake| Stake { lost, ..stake })))
+}
+
+fn lost_with_hook(pair: &ComparedPair) -> Option<&'static str> {
+    let documents = pair.stated.documents();
+    data_of_deleted_hook(Cursor::root(&documents.old), Cursor::root(&documents.new))
 }
 
 /// An inferred type counts as unknown here, because it cannot rule out a loss.
@@ -32,13 +31,21 @@ pub fn destruction_impact(pair: &ComparedPair) -> (Impact, Option<Stake>) {
     assess_documents_destruction(&ENTRY_PROFILE, &pair.stated.attributes(), may_keep_claims)
 }
 
-/// Names the data that a predicted update deletes, unless the conclusion warns of a loss already.
-pub fn update_warning(pair: &ComparedPair, conclusion: &Conclusion) -> Option<KeyReason> {
-    let has_warning = conclusion.reasons.iter().any(|reason| reason.kind == KeyReasonKind::StoredData);
-    if has_warning || conclusion.expected.action != Action::Update {
+/// Names the data for which a gate fails, unless the conclusion warns of a loss already.
+pub fn loss_warning(pair: &ComparedPair, conclusion: &Conclusion) -> Option<KeyReason> {
+    if conclusion.reasons.iter().any(|reason| reason.kind == KeyReasonKind::StoredData) {
         return None;
     }
 
-    let (_, stake) = update_impact(pair).filter(|(impact, _)| impact.data_loss == DataLoss::Yes)?;
-    Some(KeyReason::of_resource(KeyReasonKind::StoredData).with(ReasonDetail::Fact(stake?.lost.to_owned())))
+    let certain = |(impact, stake): (Impact, Option<Stake>)| {
+        stake.filter(|_| impact.data_loss == DataLoss::Yes).map(|stake| stake.lost)
+    };
+    let is_named_by_fix = || data_at_stake(&pair.differences(&pair.shown().resource())).is_some();
+    let lost = match conclusion.expected.action {
+        Action::NoOp => lost_with_hook(pair),
+        Action::Update => lost_with_hook(pair).or_else(|| certain(update_impact(pair)?)),
+        Action::Replace if !is_named_by_fix() => certain(destruction_impact(pair)),
+        _ => None,
+    }?;
+    Some(KeyReason::of_resource(KeyReasonKind::StoredData).with(ReasonDetail::Fact(lost.to_owned())))
 }

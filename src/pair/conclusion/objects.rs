@@ -5,6 +5,7 @@ use super::verdict::predictions;
 use crate::pair::review::{ExtraInputs, ReviewedPair, is_for_list};
 use crate::providers::facts::kubernetes::is_live_object;
 use crate::providers::kubernetes::PairingObstacle;
+use crate::providers::kubernetes::helm::data_of_deleted_hook;
 use crate::read::excerpt::InputObject;
 use crate::read::objects::StreamPart;
 use crate::resource::{Documents, PairRules};
@@ -128,7 +129,7 @@ fn compare(object: &InputObject, rules: Option<&[u8]>, options: &Options) -> Rev
     let are_strays = stream == Some(StreamPart::Strays);
 
     // Apply no provider facts to an unchanged manifest, which is read only for its secrets.
-    let is_unchanged = stream.is_some() && are_written_alike(&old, &new);
+    let is_unchanged = stream.is_some() && are_written_alike(&old, &new) && !is_lossy_hook(&old, &new);
     let facts = if is_unchanged || are_strays { None } else { options.facts.clone() };
     let old_is = if are_strays { Some(OldIs::Inputs) } else { options.old_is };
     let reveal = options.reveal.iter().filter_map(|path| inside(path, &object.name)).collect();
@@ -138,6 +139,11 @@ fn compare(object: &InputObject, rules: Option<&[u8]>, options: &Options) -> Rev
         Documents { excerpt: object.excerpt.clone(), object_name, stream, ..Documents::new(old, new) };
     let extra = ExtraInputs { rules: rules.map(<[u8]>::to_vec), ..ExtraInputs::default() };
     ReviewedPair::new(documents, extra, None, Options { old_is, reveal, facts, ..options.clone() })
+}
+
+/// An upgrade deletes the data of such a hook even if it is unchanged, so a report must list it.
+fn is_lossy_hook(old: &Document, new: &Document) -> bool {
+    data_of_deleted_hook(Cursor::root(old), Cursor::root(new)).is_some()
 }
 
 fn are_written_alike(old: &Document, new: &Document) -> bool {
@@ -180,6 +186,9 @@ fn add_stray_data(secrets: &mut SecretTexts, strays: &Documents) {
 /// Any difference between two written manifests is an edit, even in a key that is not compared. A live object always has some.
 fn differs(object: &ComparedPair) -> bool {
     let reviewed = object.shown().resource();
+    if is_lossy_hook(&reviewed.documents.old, &reviewed.documents.new) {
+        return true;
+    }
     if is_live_object(Cursor::root(&reviewed.documents.old)) {
         return predictions(&object.differences(&reviewed), None).expected.verdict
             != PredictedVerdict::NoChange;

@@ -2,14 +2,17 @@
 
 use super::attributes::ResourceSettings;
 use super::deletion::{deletion_stake, gravest, indirect_stake};
+use super::object_expiry::{earlier_expiry, rules_of};
 use super::scale_down::{SCALE_POLICY, SCALE_SETTINGS, is_stateful_set, scale_down_stake};
-use super::update::update_stake;
+use super::update::{expiry_stake, update_stake};
 use super::{Assessed, data_loss};
 use crate::model::{PairAttributes, ResourceChange, Section, ToolProfile, Truth};
 use crate::plan::trace::ResourceValues;
-use crate::providers::stateful::{ResourceType, is_same_name};
+use crate::providers::stateful::{LossTrigger, ResourceType, is_same_name};
 use crate::schema::{DataLoss, Destruction, Ending, HoldsData, Impact, Stake};
+use json_diff::diff::Side;
 use json_diff::path::Path;
+use resource_diff::syntax::cursor::Cursor;
 
 /// The impact of an update, if it deletes data. `tool` must borrow the types of all others.
 pub fn assess_documents_update(tool: &'static ToolProfile, all: &[PairAttributes]) -> Option<Assessed> {
@@ -68,9 +71,13 @@ fn lost_in_destruction(
     let change = change_of(tool, attributes);
     let settings = ResourceSettings::new(&change, &resource_type, Some(ResourceValues::of_pair(attributes)));
 
-    // A new `StatefulSet` adopts the pods that the old one left running, and then scales them down.
+    // A new `StatefulSet` of the same name adopts the pods that the old one left running, and then scales them down.
     let keeps_claims = may_keep_claims && is_stateful_set(&resource_type);
-    if keeps_claims && let Some(stake) = lost_in_update(tool, attributes) {
+    let is_renamed = attributes.changed.iter().any(|path| path.keys().eq(["metadata", "name"]));
+    if keeps_claims
+        && !is_renamed
+        && let Some(stake) = lost_in_update(tool, attributes)
+    {
         return Some(stake);
     }
 
@@ -83,7 +90,18 @@ fn lost_in_destruction(
             resource_type
                 .word(Stake { holds_data: by_settings.max(category.holds_data), ..category.stake(ending) })
         });
+    let is_replaced = Cursor::root(&attributes.new).is_map();
+    let own =
+        if own.is_none() && is_replaced { expired_by_new_policy(&resource_type, &settings) } else { own };
     gravest(own.into_iter().chain(indirect_stake(&resource_type, &settings)))
+}
+
+/// A replaced lifecycle policy may apply to another bucket, which need not be empty or have had any rule.
+fn expired_by_new_policy(resource_type: &ResourceType, settings: &ResourceSettings) -> Option<Stake> {
+    let (category, update) =
+        *resource_type.updates.iter().find(|(_, update)| update.when == LossTrigger::ObjectExpiry)?;
+    let expiry = earlier_expiry(&[], &rules_of(settings, &update.property, Side::New))?;
+    Some(expiry_stake(category, update, &expiry))
 }
 
 fn change_of(tool: &'static ToolProfile, attributes: &PairAttributes) -> ResourceChange {

@@ -1,5 +1,6 @@
 //! Helm's annotations, and its output that is no stream of manifests.
 
+use crate::providers::facts::kubernetes::{built_in_kind, stored_data};
 use json_diff::diagnostic::Problem;
 use json_diff::json::{self, ParseFailure};
 use resource_diff::syntax::cursor::Cursor;
@@ -25,8 +26,21 @@ pub fn is_recreated_hook(old: Cursor, new: Cursor) -> bool {
     is_hook(new) && (is_deleted_first(new) || is_deleted_after(old))
 }
 
+/// The data that each upgrade deletes with a hook, even if the hook is unchanged. Any custom resource may have some.
+pub fn data_of_deleted_hook(old: Cursor, new: Cursor) -> Option<&'static str> {
+    if !is_hook_deleted_by_upgrade(old, new) {
+        return None;
+    }
+
+    if old.has("apiVersion") && built_in_kind(old).is_none() {
+        return Some("any data that it manages, because Helm deletes this hook in an upgrade");
+    }
+    stored_data(&old.text_of("kind")?, old)
+        .map(|_| "everything in it, because Helm deletes this hook in an upgrade")
+}
+
 /// Whether an upgrade deletes the object that the same hook has left. Helm never deletes a definition.
-pub fn is_hook_deleted_by_upgrade(old: Cursor, new: Cursor) -> bool {
+fn is_hook_deleted_by_upgrade(old: Cursor, new: Cursor) -> bool {
     let events = hook_events(new);
     let is_rerun = events == hook_events(old) && events.is_some_and(|events| events.contains("upgrade"));
     let is_definition = new.text_of("kind").as_deref() == Some("CustomResourceDefinition");
