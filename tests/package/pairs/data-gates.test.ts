@@ -34,6 +34,15 @@ const definition = (names: string[], stored: string, status?: object) =>
     status,
   });
 
+const betaDefinition = (spec: object) =>
+  object("CustomResourceDefinition wheels.example.com", { apiVersion: "apiextensions.k8s.io/v1beta1", spec });
+
+/** The warning of the first object that a report lists, or of its only one. */
+function warningOf(report: Comparison) {
+  const { conclusion } = report.objects?.[0]?.report ?? report;
+  return conclusion?.reasons.find(({ kind }) => kind === "stored-data")?.detail;
+}
+
 const ofGroup = (title: string, group: string, fields: object) =>
   object(title, { apiVersion: `${group}/v1`, ...fields });
 
@@ -113,6 +122,35 @@ describe("an edited manifest", () => {
     ],
 
     [
+      "the only version in v1beta1",
+      betaDefinition({ version: "v1" }),
+      betaDefinition({ version: "v2" }),
+      "replace",
+      "111",
+    ],
+    [
+      "a list of versions that gives way to another version",
+      betaDefinition({ versions: [{ name: "v1", storage: true }] }),
+      betaDefinition({ version: "v2" }),
+      "replace",
+      "111",
+    ],
+    [
+      "an only version that a list drops",
+      betaDefinition({ version: "v1" }),
+      betaDefinition({ versions: [{ name: "v2", storage: true }] }),
+      "replace",
+      "111",
+    ],
+    [
+      "an only version that a list keeps",
+      betaDefinition({ version: "v1" }),
+      betaDefinition({ version: "v2", versions: [{ name: "v2", storage: true }, { name: "v1" }] }),
+      "likely-update",
+      "000",
+    ],
+
+    [
       "a scale-down that deletes claims",
       scaled({ replicas: 3 }),
       scaled({ replicas: 2 }),
@@ -148,6 +186,13 @@ describe("an edited manifest", () => {
       scaled({ replicas: 2, serviceName: "pond" }),
       "replace",
       "111",
+    ],
+    [
+      "a scale-down under another name",
+      scaled({ replicas: 3 }),
+      { ...scaled({ replicas: 2 }), metadata: { name: "pond" } },
+      "replace",
+      "110",
     ],
     ["a replacement that keeps the pods", scaled({}), scaled({ serviceName: "pond" }), "replace", "110"],
     ["a scale-up", scaled({ replicas: 2 }), scaled({ replicas: 10 }), "likely-update", "000"],
@@ -191,6 +236,48 @@ describe("an edited manifest", () => {
     };
 
     expect(codesOf(upgrade([hook("a", oldPolicy)], [hook("b", newPolicy)]))).toBe(codes);
+  });
+
+  describe("an unchanged hook", () => {
+    const hook = (kind: string, apiVersion: string, events: string, policy?: string) => {
+      const annotations = { "helm.sh/hook": events, "helm.sh/hook-delete-policy": policy };
+      return { apiVersion, kind, metadata: { name: "silo", annotations } };
+    };
+    const lossy = hook("PersistentVolumeClaim", "v1", "pre-upgrade");
+
+    test.each<[string, object, string]>([
+      ["a claim", lossy, "011"],
+      ["a Namespace", hook("Namespace", "v1", "pre-install,post-upgrade"), "011"],
+      ["a custom resource", hook("Wheel", "example.com/v1", "pre-upgrade"), "011"],
+      ["a claim that is only installed", hook("PersistentVolumeClaim", "v1", "pre-install"), "000"],
+      ["a temporary claim", hook("PersistentVolumeClaim", "v1", "pre-upgrade", "hook-succeeded"), "000"],
+      ["a definition", hook("CustomResourceDefinition", "apiextensions.k8s.io/v1", "pre-upgrade"), "000"],
+      ["a Job", hook("Job", "batch/v1", "pre-upgrade"), "000"],
+    ])("%s", (_, same, codes) => {
+      for (const report of [upgrade([same], [same]), compareManifests(same, same, { facts })])
+        expect([codesOf(report), warningOf(report) !== undefined]).toEqual([codes, codes !== "000"]);
+    });
+
+    test("is approved as an update", () => {
+      const allow = [
+        {
+          address: "PersistentVolumeClaim silo",
+          action: "update" as const,
+          reason: "A cache",
+          until: "2999-01-01",
+        },
+      ];
+
+      expect(gate(upgrade([lossy], [lossy]), { failOn: ["data-loss"], allow }).result).toBe("passed");
+    });
+  });
+
+  test("a replacement warns of deleted claims only with a scale-down", () => {
+    const warnings = [2, 3].map((replicas) =>
+      warningOf(upgrade([scaled({ replicas: 3 })], [scaled({ replicas, serviceName: "pond" })])),
+    );
+
+    expect(warnings).toEqual(["the volume claims of the pods that it removes", undefined]);
   });
 
   test("a scale-down that deletes claims gets a warning, also in a plan", () => {
@@ -238,6 +325,52 @@ describe("two typed documents", () => {
     ["an unlisted key of a subnet", "aws_subnet", { color: "a" }, { color: "b" }, "200"],
   ])("%s", (_, type, old, now, codes) => {
     expect(codesOf(compare(old, now, { facts, type }))).toBe(codes);
+  });
+
+  describe("a Kubernetes object in Pulumi", () => {
+    const CLAIM = "core/v1:PersistentVolumeClaim";
+    const DEFINITION = "apiextensions.k8s.io/v1:CustomResourceDefinition";
+    const inPulumi = (kind: string, old: object, now: object) =>
+      compare(
+        { type: `kubernetes:${kind}`, inputs: old },
+        { type: `kubernetes:${kind}`, inputs: now },
+        { facts },
+      );
+
+    test.each<[string, string, object, object, string]>([
+      ["a claim that shrinks", CLAIM, claim("50Gi"), claim("20Gi"), "222"],
+      ["a claim that grows", CLAIM, claim("50Gi"), claim("1Ti"), "000"],
+      ["a claim in another unit", CLAIM, claim("50Gi"), claim("51200Mi"), "000"],
+      ["a dropped version", DEFINITION, definition(["v1"], "v1"), definition(["v2"], "v2"), "222"],
+      ["an added version", DEFINITION, definition(["v1"], "v1"), definition(["v1", "v2"], "v2"), "000"],
+    ])("%s", (_, kind, old, now, codes) => {
+      expect(codesOf(inPulumi(kind, old, now))).toBe(codes);
+    });
+
+    test("a replaced claim gets a warning", () => {
+      const report = inPulumi(
+        CLAIM,
+        { spec: { storageClassName: "a" } },
+        { spec: { storageClassName: "b" } },
+      );
+
+      expect([codesOf(report), warningOf(report)]).toEqual(["111", "everything on the disk"]);
+    });
+  });
+
+  test("a replaced lifecycle policy loses data if the new one expires objects", () => {
+    const options = { facts, type: "aws_s3_bucket_lifecycle_configuration" };
+    const policy = (bucket: string, status: string) => ({
+      bucket,
+      rule: [{ id: "old", status, expiration: [{ days: 30 }] }],
+    });
+    const news = [policy("b", "Enabled"), policy("b", "Disabled"), null];
+
+    expect(news.map((now) => codesOf(compare(policy("a", "Enabled"), now, options)))).toEqual([
+      "111",
+      "100",
+      "100",
+    ]);
   });
 
   test("a wrapper without its type is opened too", () => {
