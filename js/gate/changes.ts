@@ -7,20 +7,19 @@ import { NO_IMPACT } from "../model/impact.js";
 import { isUnchangedLossyHook } from "../model/manifests.js";
 import type { Comparison, Report, Resource } from "../model/report.js";
 import { isPlan, resourcesOf } from "../model/resources.js";
-import { aboutData, aboutReplacements, meets } from "./conditions.js";
+import { aboutData, aboutReplacements, isAboutData, meets } from "./conditions.js";
 
 /** For two documents, a gate tests what the stated rules and facts decide. Any doubt beyond that is an obstacle. */
-export function gatedResources(report: Report): readonly Resource[] {
+export function gatedResources(report: Report, failOn: readonly GateCondition[]): readonly Resource[] {
   if (isPlan(report)) return report.resources;
-  return resourcesOf(report).map((resource) => withOutcome(resource, report, gatedOutcome(report)));
+  return resourcesOf(report).map((resource) => withOutcome(resource, report, gatedOutcome(report, failOn)));
 }
 
-/** Helm deletes a hook's data even if the hook is unchanged. That counts as an update, as for an edited one. */
-function gatedOutcome(report: Comparison): Outcome {
+/** Helm deletes a hook's data even if the hook is unchanged. A gate on data counts that as an update, as for an edited hook. */
+function gatedOutcome(report: Comparison, failOn: readonly GateCondition[]): Outcome {
   const decided = decidedOutcome(report);
-  return decided.action === "no-op" && isUnchangedLossyHook(report.conclusion)
-    ? { ...decided, action: "update" }
-    : decided;
+  const losesData = decided.action === "no-op" && isUnchangedLossyHook(report.conclusion);
+  return losesData && failOn.some(isAboutData) ? { ...decided, action: "update" } : decided;
 }
 
 /** The first condition that a replacement would meet. For a plan, that of any of its resources may. */

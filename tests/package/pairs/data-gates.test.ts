@@ -258,6 +258,10 @@ describe("an edited manifest", () => {
         expect([codesOf(report), warningOf(report) !== undefined]).toEqual([codes, codes !== "000"]);
     });
 
+    test.each(["update", "any"] as const)("passes a gate on %s", (condition) => {
+      expect(gate(upgrade([lossy], [lossy]), { failOn: [condition] }).result).toBe("passed");
+    });
+
     test("is approved as an update", () => {
       const allow = [
         {
