@@ -112,6 +112,22 @@ test("no control lies over a host's popup", async () => {
   expect(topmost).toBe("popup");
 });
 
+test("an open menu lies over the next element", async () => {
+  const plan = [{ address: "orders", type: "Database", old: { size: 1 }, new: { size: 1 } }];
+  const host = await hosts.show({ body: slotted({ plan }).repeat(2) });
+  await Promise.all([host.title(0).waitFor(), host.title(1).waitFor()]);
+  await host.element().locator("[data-menu=Export] summary").click();
+
+  const item = host.element().locator("[data-export]").last();
+  const layers = await item.evaluate((button) => {
+    const { x, bottom } = button.getBoundingClientRect();
+    const elements: Element[] = [...document.querySelectorAll("why-replace")];
+    const atItem = document.elementsFromPoint(x + 5, bottom - 5);
+    return atItem.map((each) => elements.indexOf(each)).filter((index) => index >= 0);
+  });
+  expect(layers).toEqual([0, 1]);
+});
+
 describe("inputs", () => {
   test("documents in slots, settings in attributes", { tags: "journey" }, () =>
     within({ body: SPURIOUS }, async (host) => {
