@@ -434,3 +434,9 @@ test.each([
   await expect.poll(() => shown.page.locator("#exported").innerText()).toContain("must be objects");
   expect(await shown.page.locator("pre.preview").count()).toBe(0);
 });
+
+test("two empty objects get the code for their rules", async () => {
+  await shown.compare("{}", "{}", '{"*": {"shardCount": "immutable"}}');
+  await shown.openExport("typescript");
+  expect(await shown.exportedText()).toContain("shardCount");
+});
