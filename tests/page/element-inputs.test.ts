@@ -174,6 +174,24 @@ test("a new setting discards only the reader's version of it, and Reset discards
   expect(await inputs()).toEqual(['{"size":2}', "{ }"]);
 });
 
+test("a host that assigns back what it reads keeps the reader's other edits, and their undo", async () => {
+  const host = await hosts.show({ body: slotted(PAIR) });
+  await host.page.locator("select.mutability").selectOption("mutable");
+  await expect.poll(() => host.title().innerText()).toBe("Update in place");
+  await fillEditor(host.page.locator("#old-field"), '{"size":6}');
+  await fillEditor(host.page.locator("#new-field"), '{"size":7}');
+  const sides = () =>
+    host.element().evaluate((each) => ["old", "new"].map((name) => Reflect.get(each, name)));
+
+  await run(host, "host.old = host.old; host.new = host.new");
+  await settled(host);
+  expect(await sides()).toEqual(['{"size":6}', '{"size":7}']);
+  expect(await host.title().innerText()).toBe("Update in place");
+
+  await host.page.getByRole("button", { name: "Undo" }).click();
+  expect(await sides()).toEqual(['{"size":6}', '{"size":2}']);
+});
+
 describe("in React 19", async () => {
   // Each render passes new objects, and each verdict causes a render.
   hosts.write(

@@ -125,8 +125,9 @@ function stateAfter(state: readonly Step[], step: Step): Step[] {
   const given = (steps: readonly Step[]) =>
     steps.find((each) => each[0] === "property" && each[1] === name)?.[2];
   const isNew = given(next) !== given(state);
-  const endsEdit = (edited: string) =>
-    isNew && (edited === name || ["old", "new", "plan", "report"].includes(name));
+  const isReadBack = state.some((each) => each[0] === "reader" && each[1] === name && each[2] === value);
+  const endsAllEdits = ["old", "new", "plan", "report"].includes(name) && !isReadBack;
+  const endsEdit = (edited: string) => isNew && (edited === name || endsAllEdits);
 
   const properties = next.filter((each) => each[0] === "property" && !(endsProperty && each[1] === name));
   const edits = next.filter((each) => each[0] === "reader" && !endsEdit(each[1]));

@@ -86,12 +86,21 @@ export class InputValues {
 
   /**
    * Stores the host's value, and returns whether it is a new one. A new document discards all edits, because
-   * they belong to the previous example. A new setting discards only its own.
+   * they belong to the previous example. A new setting discards only its own. A value that the host has read
+   * back is not new: it becomes the host's, and the other edits stay.
    */
   give(name: InputName, value: unknown): boolean {
     const [previous, given] = [this.#given[name], readGiven(name, value)];
-    if (previous.error === given.error && areEqual(previous.value, given.value)) {
+    const equals = (known: unknown) => previous.error === given.error && areEqual(known, given.value);
+    if (equals(previous.value)) {
       this.#given[name] = { ...given, value: previous.value };
+      return false;
+    }
+
+    const shown = this.get(name);
+    if (equals(shown)) {
+      this.#given[name] = { ...given, value: shown };
+      this.edits.delete(name);
       return false;
     }
 
