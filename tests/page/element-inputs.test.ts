@@ -4,6 +4,8 @@
 import { join, resolve } from "node:path";
 import { build } from "vite";
 import { describe, expect, test } from "vitest";
+import { compare } from "whyreplace";
+import { facts } from "whyreplace/provider-facts";
 import { type Hosted, Hosts, slotted } from "../support/browser/host.js";
 import { fillEditor, type VerdictEvent } from "../support/browser/page.js";
 
@@ -190,6 +192,17 @@ test("a host that assigns back what it reads keeps the reader's other edits, and
 
   await host.page.getByRole("button", { name: "Undo" }).click();
   expect(await sides()).toEqual(['{"size":6}', '{"size":2}']);
+});
+
+test("the event's verdict is the API's with provider facts, although they are not loaded", async () => {
+  const [old, now] = ['{"size": 1}', '{"size": 2}'];
+  hosts.site.requests.length = 0;
+  const host = await hosts.show({ body: slotted({ old, new: now }) });
+  await host.title().waitFor();
+
+  const [event] = await host.told<VerdictEvent>();
+  expect(event?.verdict).toEqual(compare(old, now, { facts }).verdict);
+  expect(hosts.site.requests.join()).not.toContain("provider-facts");
 });
 
 describe("in React 19", async () => {

@@ -9,13 +9,13 @@ import { NO_RULES, pairOptions, type Settings } from "./inputs.js";
 const PROVIDERS =
   /^(?:alexa|aws|aws-native|awscc|azure|azurerm|docker|gcp|google|helm|(?:pulumi-)?kubernetes|null|random|terraform|tls)[_:]/i;
 
-/** With these, the core aligns the documents of a custom type as it does with the real facts. */
+/** With these, documents without a type, or with a custom one, get the same report as with the real facts. */
 export const EMPTY_FACTS: NonNullable<Settings["facts"]> = { tables: {}, schemas: "" };
 
 /** Whether a type is given that the facts cannot have. */
 export const isCustomType = (type = ""): boolean => type !== "" && !PROVIDERS.test(type);
 
-/** `report` is the result without the facts. */
+/** `report` is the result without the real facts. */
 export function needsFacts(report: Report, settings: Settings): boolean {
   const { providerFacts, infersType, rules, type } = settings;
   if (isPlan(report)) return report.format !== "refused";
@@ -24,7 +24,7 @@ export function needsFacts(report: Report, settings: Settings): boolean {
   // Without a type, inference needs the facts even if there are rules: a fitting type masks sensitive values.
   if (infersType && (!type || rules === NO_RULES)) return true;
   if (isCustomType(type)) return statesType(report, settings);
-  return Boolean(report.coverage?.type) || mayDifferInShape(report);
+  return Boolean(report.coverage?.type);
 }
 
 /** A manifest gets the facts for its kind under any given type, but a report names only the given one. */
@@ -36,11 +36,3 @@ function statesType(report: Comparison, { type: _given, ...settings }: Settings)
   untyped.dispose();
   return Boolean(stated);
 }
-
-/** The core aligns shapes only if it has the facts. One side then has an object or list that the other lacks. */
-const mayDifferInShape = ({ counts, findings }: Comparison): boolean =>
-  counts.unmanaged + counts.ignored > 0 ||
-  findings.some(
-    ({ steps, kind, old, new: now }) =>
-      steps.length === (kind === "update" ? 0 : 1) && ["map", "list"].includes((old ?? now)?.type ?? ""),
-  );
