@@ -46,6 +46,11 @@ function warningOf(report: Comparison) {
 const ofGroup = (title: string, group: string, fields: object) =>
   object(title, { apiVersion: `${group}/v1`, ...fields });
 
+const zones = (group: string): [object, object] => [
+  ofGroup("Disk silo", group, { spec: { zone: "a" } }),
+  ofGroup("Disk silo", group, { spec: { zone: "b" } }),
+];
+
 describe("a removed object", () => {
   test.each<[string, object, string]>([
     ["a ConfigMap", horn("a"), "100"],
@@ -75,6 +80,10 @@ describe("an edited manifest", () => {
   test.each<[string, object, object, string, string]>([
     ["a ConfigMap", horn("a"), horn("b"), "likely-update", "000"],
     ["a selector", crane("a"), crane("b"), "replace", "100"],
+
+    ["a custom resource", ...zones("example.com"), "likely-update", "000"],
+    ["a resource of Config Connector", ...zones("compute.cnrm.cloud.google.com"), "update-or-replace", "222"],
+    ["a resource of Crossplane", ...zones("ec2.aws.upbound.io"), "update-or-replace", "222"],
 
     ["a claim that shrinks", claim("50Gi"), claim("20Gi"), "replace", "111"],
     ["a claim that shrinks by its unit", claim("50Gi"), claim("50G"), "replace", "111"],

@@ -9,6 +9,11 @@ static KINDS: LazyLock<Value> = LazyLock::new(|| {
         .expect("embedded data is valid")
 });
 
+/// The API groups of Config Connector, AWS Controllers for Kubernetes, Azure Service Operator and Crossplane end in these. Their
+/// objects stand for cloud resources, so many fields are immutable.
+const CLOUD_GROUPS: [&str; 5] =
+    [".cnrm.cloud.google.com", ".services.k8s.aws", ".azure.com", ".crossplane.io", ".upbound.io"];
+
 /// The kind of a manifest, unless it is a custom resource, which may reuse the name of a built-in kind.
 pub fn built_in_kind(manifest: Cursor) -> Option<String> {
     manifest
@@ -22,7 +27,8 @@ pub fn built_in_kind(manifest: Cursor) -> Option<String> {
 pub fn has_mutable_spec(name: &str) -> bool {
     let group = name.split([':', '/']).nth(1).unwrap_or_default();
     let is_built_in = KINDS["builtInGroups"].as_array().into_iter().flatten().any(|listed| *listed == group);
-    group == "extensions" || (group.contains('.') && !is_built_in)
+    let is_cloud_resource = CLOUD_GROUPS.iter().any(|suffix| group.ends_with(suffix));
+    group == "extensions" || (group.contains('.') && !is_built_in && !is_cloud_resource)
 }
 
 /// Whether the API server is known to ignore a manifest's namespace.
