@@ -176,7 +176,7 @@ impl Comparison {
             Ok(plan) => Comparison::of_plan(plan, rules, options),
             Err(failure) => {
                 let mut diagnostics = read_errors(helm::explain_failure(failure));
-                diagnostics.extend(rules.map(check_rules).unwrap_or_default());
+                diagnostics.extend(rules.map_or_default(check_rules));
                 Comparison::refused_with(diagnostics, None)
             }
         }
@@ -277,7 +277,7 @@ impl Comparison {
                 diagnostics.push(diagnostics::diagnostic(problem.clone(), *input, &LineIndex::new(source)));
             }
         }
-        diagnostics.extend(rules.map(check_rules).unwrap_or_default());
+        diagnostics.extend(rules.map_or_default(check_rules));
         Comparison::refused_with(diagnostics, documents)
     }
 

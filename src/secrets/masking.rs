@@ -310,9 +310,8 @@ impl Masking {
             return true;
         }
 
-        let [old, new] = sides(context).map(|side| {
-            side.map(|(document, node)| credentials_in(document, node, kind)).unwrap_or_default()
-        });
+        let [old, new] = sides(context)
+            .map(|side| side.map_or_default(|(document, node)| credentials_in(document, node, kind)));
         let is_named_credential = !old.is_empty() && kind.is_secret();
         is_named_credential || old != new
     }
@@ -570,8 +569,7 @@ fn last_key_below<'r>(rules: &'r Rules, index: usize, level: &[u32]) -> &'r [Str
             _ => {}
         }
 
-        let end =
-            steps[start..].iter().fold(Level::from_slice(level), |at, step| patterns.next_step(&at, step));
+        let end = steps[start..].iter().fold(Level::from(level), |at, step| patterns.next_step(&at, step));
         if patterns.ending_at(&end).chain(patterns.ending_unquoted_at(&end)).any(|each| each == index) {
             break;
         }

@@ -218,9 +218,8 @@ impl SecretSearch<'_> {
         let document = self.document;
         let Some(inputs) = document.member(resource, "inputs") else { return };
         let outputs = document.member(resource, "outputs");
-        let mut paths = outputs
-            .map(|outputs| marked_outputs(Some((document, inputs)), (document, outputs)))
-            .unwrap_or_default();
+        let mut paths =
+            outputs.map_or_default(|outputs| marked_outputs(Some((document, inputs)), (document, outputs)));
         let names = document.member(resource, "additionalSecretOutputs").into_iter();
         for name in names.flat_map(|names| elements(document, names)) {
             if document.kind(name) == NodeKind::String {

@@ -25,7 +25,7 @@ fn because(because: &Because) -> String {
     let event = event.map(|event| event.as_str().to_owned());
     let parts = [path.clone(), event, (*by != ChangedBy::Local).then(|| "outside".to_owned())];
     let parts: Vec<String> = parts.into_iter().flatten().collect();
-    format!("{}{}", parts.join(", "), of.as_ref().map(|of| format!(" of {of}")).unwrap_or_default())
+    format!("{}{}", parts.join(", "), of.as_ref().map_or_default(|of| format!(" of {of}")))
 }
 
 /// Formats `kind property=RECORDED from -> to`, omitting absent parts.

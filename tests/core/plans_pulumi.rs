@@ -53,7 +53,7 @@ fn line(comparison: &Comparison, resource: &Resource) -> String {
         parts.push(if finding.consequence { format!("({text})") } else { text });
     }
     if let Some(cause) = &resource.caused_by {
-        let property = cause.property.as_ref().map(|property| format!(".{property}")).unwrap_or_default();
+        let property = cause.property.as_ref().map_or_default(|property| format!(".{property}"));
         parts.push(format!("< {}{property}", name(&cause.address)));
     }
     let affected: Vec<String> =
@@ -841,10 +841,7 @@ fn ask(method: &str, request: Value, response: &Value) -> Value {
 /// `check new: + name "topic-1"`: the method, the kind of call and its differences.
 fn said(comparison: &Comparison, id: u32) -> Vec<String> {
     let value = |value: &Option<ShownValue>| {
-        value
-            .as_ref()
-            .map(|value| format!(" {}", value.text.as_deref().unwrap_or("(masked)")))
-            .unwrap_or_default()
+        value.as_ref().map_or_default(|value| format!(" {}", value.text.as_deref().unwrap_or("(masked)")))
     };
     let line = |call: &ProviderCall| {
         let mut words = vec![call.method.as_str().to_owned()];

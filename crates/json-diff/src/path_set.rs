@@ -26,7 +26,7 @@
 use crate::json::{Document, NodeId, NodeKind};
 use crate::path::{Literal, Path, Step, is_hidden_parent, is_like, unquoted_steps};
 use crate::pulumi_value::{Scalar, opened};
-use smallvec::{SmallVec, smallvec};
+use smallvec::SmallVec;
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -40,7 +40,7 @@ pub struct Patterns {
 }
 
 /// Nodes of patterns that a path matches so far, most specific first.
-pub type Level = SmallVec<[u32; 4]>;
+pub type Level = SmallVec<u32, 4>;
 
 /// One step of a path, as patterns see it.
 pub enum ReachedStep<'a> {
@@ -121,7 +121,7 @@ impl Patterns {
 
     /// The empty path's level.
     pub fn root(&self) -> Level {
-        smallvec![ROOT]
+        Level::from([ROOT])
     }
 
     /// Advances one step. Patterns of equal length are ordered by specificity, step by step:
@@ -154,7 +154,7 @@ impl Patterns {
                 _ => self.next_step(&level, part),
             };
         }
-        level.extend_from_slice(&trailing);
+        level.extend(&trailing);
         level
     }
 
@@ -248,7 +248,7 @@ impl Patterns {
 
     /// IDs of the patterns that end here or below, unordered.
     pub fn inside(&self, level: &[u32]) -> impl Iterator<Item = usize> {
-        let mut open = Level::from_slice(level);
+        let mut open = Level::from(level);
         let mut ends = Vec::new();
         while let Some(node) = open.pop().map(|node| self.node(node)) {
             ends.extend(node.ends.iter().map(|number| *number as usize));
@@ -279,7 +279,7 @@ impl Patterns {
 
     /// Like [`Self::inside`], for the patterns that a key without its quotes has led into the mirror.
     pub fn inside_unquoted(&self, level: &[u32]) -> Vec<usize> {
-        let mut open = Level::from_slice(level);
+        let mut open = Level::from(level);
         let mut ends = Vec::new();
         while let Some(node) = open.pop() {
             ends.extend(self.ending_unquoted_at(&[node]));

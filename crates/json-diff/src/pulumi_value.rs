@@ -303,7 +303,7 @@ pub fn is_not_a_number(document: &Document, node: NodeId) -> bool {
     if document.kind(node) != NodeKind::Map || special_type(document, node) != Some(ValueType::Number) {
         return false;
     }
-    let digits = document.member(node, "value").map(|bits| document.text(bits)).unwrap_or_default();
+    let digits = document.member(node, "value").map_or_default(|bits| document.text(bits));
     // NaN: the exponent is all ones and the fraction is nonzero.
     let bits = u64::from_str_radix(&digits, 16).unwrap_or_default() & !(1 << 63);
     bits > 0x7ff << 52

@@ -55,7 +55,7 @@ pub struct PairDifference<'r> {
 impl PairDifference<'_> {
     /// The old and the new value, unredacted.
     pub fn values(&self) -> [Option<Cursor<'_>>; 2] {
-        self.context.as_ref().map(SiteContext::sides).unwrap_or_default()
+        self.context.as_ref().map_or_default(SiteContext::sides)
     }
 
     pub fn has_users_cost(&self) -> bool {

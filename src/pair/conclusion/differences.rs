@@ -80,7 +80,7 @@ impl<'r> PairDifferences<'r> {
         }
 
         let [in_old, mut mistyped] = [&reviewed.documents.old, &reviewed.documents.new]
-            .map(|document| facts.map(|facts| facts.mistyped(document)).unwrap_or_default());
+            .map(|document| facts.map_or_default(|facts| facts.mistyped(document)));
         let mistyped_in_old: BTreeSet<Path> = in_old.into_iter().map(|value| value.path).gather();
         // kubectl reads `0400` as a number and `no` as a Boolean, although they stay strings in an excerpt.
         // If New has such a scalar, report only the mistyped values that have a known conversion.
@@ -115,7 +115,7 @@ impl<'r> PairDifferences<'r> {
             all,
             mistyped,
             mistyped_in_old,
-            unmatched_labels: facts.map(|facts| rejected_labels(facts, reviewed)).unwrap_or_default(),
+            unmatched_labels: facts.map_or_default(|facts| rejected_labels(facts, reviewed)),
             tried: BTreeMap::new(),
         }
     }

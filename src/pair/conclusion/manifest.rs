@@ -121,7 +121,7 @@ fn stays_headless(differences: &PairDifferences, old: Cursor, new: Cursor) -> bo
 /// Empty if the field is unset.
 fn spec_text(object: Cursor, name: &str) -> String {
     let value = object.get("spec").and_then(|spec| spec.get(name));
-    value.map(|value| value.text().unwrap_or_else(|| value.json().to_owned())).unwrap_or_default()
+    value.map_or_default(|value| value.text().unwrap_or_else(|| value.json().to_owned()))
 }
 
 fn is_metadata(path: &Path, name: &str) -> bool {

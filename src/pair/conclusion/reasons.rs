@@ -38,13 +38,13 @@ pub fn reasons(differences: &PairDifferences, expected: &Prediction) -> Vec<KeyR
 
 /// The reasons that come from comparing the documents key by key.
 fn comparison_reasons(differences: &PairDifferences, expected: &Prediction) -> Vec<KeyReason> {
-    let mut reasons = differences.facts.map(|facts| fact_reasons(differences, facts)).unwrap_or_default();
+    let mut reasons = differences.facts.map_or_default(|facts| fact_reasons(differences, facts));
 
     let effective = differences.effective();
     reasons.extend(effective.iter().flat_map(|each| embedded_mismatches(differences, each)));
     reasons.extend(effective.iter().filter_map(|each| reason_without_facts(each)));
     for string in effective.iter().filter_map(|each| each.closed_string.as_ref()) {
-        let keywords = ReasonDetail::Fact(string.format.map(StringSyntax::keywords).unwrap_or_default());
+        let keywords = ReasonDetail::Fact(string.format.map_or_default(StringSyntax::keywords));
         reasons.push(KeyReason::at(&string.path, KeyReasonKind::RuleInString).with(keywords));
     }
 

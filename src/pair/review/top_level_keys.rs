@@ -139,12 +139,12 @@ fn keys_in(reviewed: &ReviewedResource, parent: &Path, differing: &[Path]) -> Ve
         let is_unchanged = is_in_old && is_in_new && !changed.contains(&path) && !changed.contains(parent);
         let value = if is_unchanged { unmasked_value(reviewed, &path) } else { None };
         let collections = visible_collections(reviewed, &path);
-        let members = collections.map(|both| shared_members(reviewed, &path, both)).unwrap_or_default();
+        let members = collections.map_or_default(|both| shared_members(reviewed, &path, both));
         let unchanged = members.into_iter().filter(|member| !changed_members.contains(member));
         TopLevelKey {
             size: collections.map(|[_, new]| new.elements().len().max(new.members().len()) as u32),
             is_list: collections.is_some_and(|[_, new]| new.kind() == NodeKind::List),
-            match_keys: collections.map(match_keys).unwrap_or_default(),
+            match_keys: collections.map_or_default(match_keys),
             unchanged: unchanged.map(|member| unchanged_member(reviewed, &member)).collect(),
             path: path.to_string(),
             is_in_old,

@@ -52,7 +52,7 @@ pub fn assess(plan: &ReviewedPlan, id: ChangeId) -> Option<Assessed> {
     let action = plan.happens(id);
     let mut found = assess_action(plan, id, action);
     if let Some((data_loss, stake)) = stake_of_other_object(plan, id, action) {
-        let impact = found.map(|(impact, _)| impact).unwrap_or_default();
+        let impact = found.map_or_default(|(impact, _)| impact);
         found = Some((Impact { data_loss, ..impact }, Some(stake)));
     }
     if change.is_type_inferred {
@@ -189,7 +189,7 @@ fn stated_safeguard(change: &ResourceChange, assessed: Option<&Assessed>) -> Opt
         }
         _ => return None,
     };
-    Some((assessed.map(|(impact, _)| *impact).unwrap_or_default(), Some(stake)))
+    Some((assessed.map_or_default(|(impact, _)| *impact), Some(stake)))
 }
 
 /// The stake of a resource that only its tool knows to be stateful.

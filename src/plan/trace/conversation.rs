@@ -64,7 +64,7 @@ impl ReviewedPlan {
         let read = |span| {
             pulumi_value::read_part(&self.inputs.plan.source, span, limits(self.inputs.options.limits)).ok()
         };
-        expected.extend(call.values.old.and_then(read).map(|news| news.property_names()).unwrap_or_default());
+        expected.extend(call.values.old.and_then(read).map_or_default(|news| news.property_names()));
 
         let mut problems = Vec::new();
         for (_, context) in
@@ -131,7 +131,7 @@ impl ReviewedPlan {
             ignore_changes: call.ignore_changes.clone(),
             happens,
             disagreements,
-            changes: reviewed.as_ref().map(value_changes).unwrap_or_default(),
+            changes: reviewed.as_ref().map_or_default(value_changes),
         }
     }
 

@@ -209,7 +209,7 @@ impl<'a> ConditionEvaluator<'a> {
 
         let [old, new] = occurrence.sides.map(|side| match side {
             Some(single) if single.is_map() => vec![single],
-            list => list.map(Cursor::elements).unwrap_or_default().collect(),
+            list => list.map_or_default(Cursor::elements).collect(),
         });
         let length = old.len().max(new.len());
         if length > 1 && occurrence.attribute.is(Trait::Set) {

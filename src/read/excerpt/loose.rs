@@ -55,7 +55,7 @@ pub fn read_pasted(
     let documents = mark_omitted([old, new], limits);
     let is_partial = [old_note, new_note].into_iter().flatten().any(|note| note != ESCAPED);
     let after_gaps = Rc::new(documents.each_ref().map(|document| {
-        document.source().original().map(|input| ranges_after_gaps(input.text())).unwrap_or_default()
+        document.source().original().map_or_default(|input| ranges_after_gaps(input.text()))
     }));
     let secrets = if is_partial { paths_in_partial(documents.each_ref(), &after_gaps) } else { Vec::new() };
     Ok(ExcerptPair {

@@ -311,7 +311,7 @@ impl<'a> MessageFacts<'a> {
         }
         let names = match self.nested {
             Some(nested) => nested.layout,
-            None => self.texts().map(|[old, new]| layout::of_texts(&old, &new)).unwrap_or_default(),
+            None => self.texts().map_or_default(|[old, new]| layout::of_texts(&old, &new)),
         }
         .names();
         let how = if names.is_empty() { String::new() } else { format!(" ({})", names.join(", ")) };

@@ -94,7 +94,7 @@ pub struct PlanRules {
 
 impl PlanRules {
     pub fn new(text: Option<Vec<u8>>) -> PlanRules {
-        PlanRules { read: text.map(ReadRules::new).unwrap_or_default(), looked_up: RefCell::default() }
+        PlanRules { read: text.map_or_default(ReadRules::new), looked_up: RefCell::default() }
     }
 
     /// The rules for a resource, in order of precedence: by address, by type, then for all types. The plan's

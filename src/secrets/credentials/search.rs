@@ -140,7 +140,7 @@ impl CredentialSearch<'_> {
     }
 
     fn searched(&mut self, text: &str, depth: u32) -> Option<String> {
-        let copies = self.copies.map(|copies| copies(text)).unwrap_or_default();
+        let copies = self.copies.map_or_default(|copies| copies(text));
         let may_be_json = json_kind(text).is_some();
         if may_be_json && let Ok(inner) = pulumi_value::read(text.into(), Limits::default()) {
             return self.embedded_json(text, &inner, &copies, depth);

@@ -134,8 +134,7 @@ fn whole(format: Format, text: &str) -> Vec<String> {
     let text = |node: NodeId| (document.kind(node) == NodeKind::String).then(|| document.text(node));
     let elements = |list: Option<NodeId>| -> Vec<NodeId> {
         list.filter(|list| document.kind(*list) == NodeKind::List)
-            .map(|list| document.elements(list).collect())
-            .unwrap_or_default()
+            .map_or_default(|list| document.elements(list).collect())
     };
     let root = document.root();
     match format {

@@ -28,7 +28,7 @@ pub fn with_unknowns(known: Option<&Document>, unknown: &Document, mark: Span) -
         nodes.push(leaf(mark, NodeKind::String, 0));
         marks.push(NodeId::ROOT);
     }
-    let problems = known.map(|known| known.problems().to_vec()).unwrap_or_default();
+    let problems = known.map_or_default(|known| known.problems().to_vec());
     Document::new(unknown.source().clone(), nodes, marks, problems)
 }
 
@@ -112,7 +112,7 @@ impl<'d> UnknownsOverlay<'d> {
         let known = known.filter(|(document, node)| document.kind(*node) == NodeKind::List);
         let base = self.begin(known, mask, NodeKind::List);
         let known_elements: Vec<NodeId> =
-            known.map(|(document, list)| document.elements(list).collect()).unwrap_or_default();
+            known.map_or_default(|(document, list)| document.elements(list).collect());
         let mask_elements: Vec<NodeId> = self.unknown.elements(mask).collect();
 
         let mut len = 0;

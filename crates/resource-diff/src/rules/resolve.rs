@@ -413,7 +413,7 @@ impl Rules {
 
         let mut element = self.state(level, &state.resolved);
         if is_map {
-            element.level.extend_from_slice(&state.level);
+            element.level.extend(&state.level);
         }
         Some(element)
     }

@@ -75,7 +75,7 @@ fn decision(
         OldIs::State => OldRole::Unstated,
     };
     let mut sites = decide(texts, Rc::clone(&compiled.rules), old_is, old_role)?;
-    let drift = live.map(|live| live.settle(&mut sites)).unwrap_or_default();
+    let drift = live.map_or_default(|live| live.settle(&mut sites));
 
     let mistake =
         rule_mistake(&sites, &compiled).or_else(|| mistake_behind_replacement(&sites, &compiled, live));

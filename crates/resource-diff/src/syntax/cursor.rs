@@ -160,7 +160,7 @@ impl<'d> Cursor<'d> {
     }
 
     pub fn elements_of(self, name: &str) -> IntoIter<Cursor<'d>> {
-        self.get(name).map(Cursor::elements).unwrap_or_default()
+        self.get(name).map_or_default(Cursor::elements)
     }
 
     /// Whether a member is present but is neither a list nor null.
@@ -199,7 +199,7 @@ impl<'d> Cursor<'d> {
     }
 
     pub fn members_of(self, name: &str) -> IntoIter<(String, Cursor<'d>)> {
-        self.get(name).map(Cursor::members).unwrap_or_default()
+        self.get(name).map_or_default(Cursor::members)
     }
 }
 

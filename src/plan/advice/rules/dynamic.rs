@@ -84,7 +84,7 @@ pub fn own_diff(changed: &ChangedAttributes) -> Option<Advice> {
         has_secret: having(DiffFault::Unreturned).any(|each| each.input == InputChange::Masked),
         is_equivalent: having(DiffFault::Rewritten).all(|each| each.is_spurious()),
         may_be_edited: is_text,
-        converted: conversion.map(|each| each.values).unwrap_or_default(),
+        converted: conversion.map_or_default(|each| each.values),
         edit: workaround.as_ref().map(restore),
     };
     let may_be_drift = having(DiffFault::SecurityOutput).next().is_some();

@@ -68,12 +68,12 @@ impl ReviewedPlan {
     pub fn findings(&self, id: ChangeId, is_wanted: FindingFilter) -> Vec<Finding> {
         let findings =
             |reviewed: &ReviewedResource| reviewed.findings_where(&self.analysis(id).differences, is_wanted);
-        self.resource(id).as_deref().map(findings).unwrap_or_default()
+        self.resource(id).as_deref().map_or_default(findings)
     }
 
     pub fn groups(&self, id: ChangeId) -> Vec<Group> {
         let groups = |reviewed: &ReviewedResource| reviewed.groups(&self.analysis(id).differences);
-        self.resource(id).as_deref().map(groups).unwrap_or_default()
+        self.resource(id).as_deref().map_or_default(groups)
     }
 
     /// The keys of an updated or replaced resource.

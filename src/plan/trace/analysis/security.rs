@@ -558,9 +558,8 @@ impl<'r> SecurityFinder<'r> {
     /// rule may be inbound.
     fn is_outbound(&self, name: &str) -> bool {
         let new = &self.reviewed.documents.new;
-        let stated = ["type", "direction"].map(|key| {
-            new.member(new.root(), key).map(|node| new.raw(node).to_ascii_lowercase()).unwrap_or_default()
-        });
+        let stated = ["type", "direction"]
+            .map(|key| new.member(new.root(), key).map_or_default(|node| new.raw(node).to_ascii_lowercase()));
         let texts = [name, &self.resource_type, &stated[0], &stated[1]];
         OUTBOUND_WORDS.iter().any(|word| texts.iter().any(|text| text.contains(word)))
     }

@@ -123,7 +123,7 @@ fn predecessor(
         return None;
     }
     let origin = plan.matching().origin[stack.order[created]].map(|origin| origin.change);
-    let held = attribute.map(|attribute| plan.held_owners(stack.order[at], attribute)).unwrap_or_default();
+    let held = attribute.map_or_default(|attribute| plan.held_owners(stack.order[at], attribute));
     stack.position(origin.into_iter().chain(held).find(|index| plan.happens(*index) == Action::Delete)?)
 }
 

@@ -34,7 +34,7 @@ struct TracedEdit<'e> {
 impl<'e> TracedEdit<'e> {
     fn new(stack: &StackChanges, changed: &ChangedValues, edit: &'e OwnEdit) -> TracedEdit<'e> {
         let candidates = Candidates::new(stack.plan, stack.change(edit.resource), edit);
-        let traced = candidates.as_ref().map(|candidates| changed.trace(candidates)).unwrap_or_default();
+        let traced = candidates.as_ref().map_or_default(|candidates| changed.trace(candidates));
 
         let reach = match traced.sources.first() {
             Some(source) if source.kind == EditSourceKind::Argument => Reach::Module,

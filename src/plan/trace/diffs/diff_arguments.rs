@@ -149,7 +149,7 @@ impl Masks {
 
         let mut pending = vec![(old.root(), Some(new.root()))];
         while let Some((stored, input)) = pending.pop() {
-            let inputs = input.map(|input| children(Cursor::at(new, input))).unwrap_or_default();
+            let inputs = input.map_or_default(|input| children(Cursor::at(new, input)));
             for (step, child) in children(Cursor::at(old, stored)) {
                 let (value, input) = (Cursor::at(old, child), inputs.get(&step).copied());
                 // Do not mask an output that only repeats its input. An input with another value does not

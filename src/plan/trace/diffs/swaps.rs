@@ -162,7 +162,7 @@ fn words_of(values: Vec<AttributeValue>, is_destroyed: bool) -> Words {
     let values = values.into_iter().filter(is_compared);
     let words = values.map(|AttributeValue { path, value, .. }| {
         let is_known = value.r#type != ValueType::Unknown;
-        (path, value.text.filter(|_| is_known).map(|json| words_in(&json)).unwrap_or_default())
+        (path, value.text.filter(|_| is_known).map_or_default(|json| words_in(&json)))
     });
     words.gather()
 }

@@ -87,7 +87,7 @@ fn baseline<'d>(values: [Option<SideValue<'d>>; 3], listed: &[Listed], depth: u3
 }
 
 fn of_maps<'d>(values: [Option<SideValue<'d>>; 3], listed: &[Listed], depth: u32) -> Option<Cow<'d, str>> {
-    let sides @ [state, old, new] = &values.map(|value| value.map(SideValue::members).unwrap_or_default());
+    let sides @ [state, old, new] = &values.map(|value| value.map_or_default(SideValue::members));
     let below = by_first_step(listed);
     let (mut members, mut is_changed) = (Vec::new(), false);
     for key in state.keys().chain(old.keys().filter(|key| !state.contains_key(*key))) {
@@ -106,7 +106,7 @@ fn of_maps<'d>(values: [Option<SideValue<'d>>; 3], listed: &[Listed], depth: u32
 /// A removed element has its index in the state, and an added one in the inputs. The elements that the diff does not list are matched
 /// in order. Returns `None` if their numbers differ.
 fn of_lists<'d>(values: [Option<SideValue<'d>>; 3], listed: &[Listed], depth: u32) -> Option<Cow<'d, str>> {
-    let [state, old, new] = values.map(|value| value.map(SideValue::elements).unwrap_or_default());
+    let [state, old, new] = values.map(|value| value.map_or_default(SideValue::elements));
     let below = by_first_step(listed);
     let listed_at = |index: usize, of_other_side: [DiffKind; 2]| {
         let listed = below.get(&Step::Index(index.try_into().ok()?))?;

@@ -438,7 +438,7 @@ fn part_of(document: &Document, name: &str) -> Option<Rc<Document>> {
 }
 
 fn known_values(value: &SiteContext) -> [KnownValue; 2] {
-    let known = |side, node: Option<NodeId>| node.map(|node| KnownValue::at(side, node)).unwrap_or_default();
+    let known = |side, node: Option<NodeId>| node.map_or_default(|node| KnownValue::at(side, node));
     [known(value.documents.old, value.old), known(value.documents.new, value.new)]
 }
 

@@ -254,7 +254,7 @@ impl<'o> InstanceMatcher<'_, 'o> {
             let at_target = objects.at(object.change, &object.change.address.replacen(from, to, 1));
             let mut slots = at_target.iter().filter_map(|slot| objects.get(*slot));
             let slot = slots.find(|slot| !matches!(slot.action, Action::Delete | Action::Forget));
-            let comparison = slot.map(|slot| SlotComparison::new(object, slot)).unwrap_or_default();
+            let comparison = slot.map_or_default(|slot| SlotComparison::new(object, slot));
             members.push(InstanceMember { object, slot, comparison });
         }
 

@@ -34,8 +34,7 @@ pub fn is_sole_similar_pair(pair: &Placement) -> bool {
     // Ignore shared words that come from the project's or the stack's name. The stack's own resource is named
     // after both.
     let own_resource = in_stack().find(|other| other.r#type == STACK_TYPE);
-    let own_name =
-        own_resource.map(|stack| (stack.tool.parse_address)(&stack.address).name).unwrap_or_default();
+    let own_name = own_resource.map_or_default(|stack| (stack.tool.parse_address)(&stack.address).name);
     let stack_name = &objects.inputs.plan.stacks[change.stack].name;
     let common = words_in(&format!("{own_name} {stack_name}"));
     shared.iter().any(|word| !common.contains(word))

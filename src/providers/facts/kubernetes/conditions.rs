@@ -74,8 +74,7 @@ fn bytes(quantity: Option<Cursor>) -> Option<Decimal> {
 /// A definition must keep each version in its `status.storedVersions`. A manifest shows only the latest of them.
 fn dropped_version(definition: Field) -> Option<ResultAndWhen> {
     let kept = versions_of(definition.manifest?)?;
-    let recorded =
-        definition.key("status").live.map(|status| status.texts("storedVersions")).unwrap_or_default();
+    let recorded = definition.key("status").live.map_or_default(|status| status.texts("storedVersions"));
 
     let dropped = versions_of(definition.live?)?
         .into_iter()

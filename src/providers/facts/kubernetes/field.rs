@@ -30,15 +30,15 @@ impl<'d> Field<'d> {
 
     /// The live elements, each with the manifest's element at its index.
     pub fn elements(self) -> Vec<Field<'d>> {
-        let mut written = self.manifest.map(Cursor::elements).unwrap_or_default();
-        let live = self.live.map(Cursor::elements).unwrap_or_default();
+        let mut written = self.manifest.map_or_default(Cursor::elements);
+        let live = self.live.map_or_default(Cursor::elements);
         live.map(|live| Field { live: Some(live), manifest: written.next() }).collect()
     }
 
     /// The live elements, each with the manifest's element that has the same `key`, or by index if that does not identify them.
     pub fn elements_by(self, key: &str) -> Vec<Field<'d>> {
         let Some([live, written]) = self.identities(key) else { return self.elements() };
-        let elements = |list: Option<Cursor<'d>>| list.map(Cursor::elements).unwrap_or_default();
+        let elements = |list: Option<Cursor<'d>>| list.map_or_default(Cursor::elements);
 
         let partners: BTreeMap<String, Cursor> = written.into_iter().zip(elements(self.manifest)).gather();
         let pair = |(live, name)| Field { live: Some(live), manifest: partners.get(name).copied() };
@@ -69,7 +69,7 @@ impl<'d> Field<'d> {
 
     /// The keys of the live object.
     pub fn keys(self) -> Vec<String> {
-        self.live.map(Cursor::members).unwrap_or_default().map(|(key, _)| key).collect()
+        self.live.map_or_default(Cursor::members).map(|(key, _)| key).collect()
     }
 
     /// The live string, or an empty one.

@@ -127,7 +127,7 @@ impl<'d> Call<'d> {
 
     /// The properties that `Check` rejected. Reasons are omitted, as they may contain secrets.
     fn refused(self) -> Vec<String> {
-        let failures = self.answered("failures").map(Cursor::elements).unwrap_or_default();
+        let failures = self.answered("failures").map_or_default(Cursor::elements);
         failures.filter_map(|failure| failure.text_of("property")).collect()
     }
 

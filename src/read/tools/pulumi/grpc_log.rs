@@ -110,7 +110,7 @@ impl DiffExchange {
         let answer = diff.answer().and_then(|response| diff_result(builder, response));
         let [old, new, state] = ["oldInputs", "news", "olds"].map(|name| diff.asked(name).map(Cursor::span));
         let inputs = Inputs { old: members(builder, old), new: members(builder, new) };
-        let reasons = answer.as_ref().map(diff_reasons).unwrap_or_default();
+        let reasons = answer.as_ref().map_or_default(diff_reasons);
 
         // Use `news` as it is: the engine has already applied `ignoreChanges` to it.
         let mut values = SideSpans {

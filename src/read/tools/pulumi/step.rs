@@ -498,7 +498,7 @@ fn resource_change(
         // count as unchanged.
         changed_paths: if is_same { Some(Vec::new()) } else { step.reasons.changed_paths(&inputs) },
         unknown: builder.shared_unknown(unknown(builder, &inputs.new)),
-        dependencies: new.or(old).map(|state| state.dependencies.clone()).unwrap_or_default(),
+        dependencies: new.or(old).map_or_default(|state| state.dependencies.clone()),
         pulumi: PulumiDetails {
             provider_change: changed_provider(builder, old, new),
             parent: new.or(old).and_then(|state| state.parent.clone()),

@@ -52,7 +52,7 @@ impl<'m> Module<'m> {
 pub fn references_of(expression: Cursor, of: Cursor) -> Vec<String> {
     let mut found = references(expression);
     if found.iter().any(|reference| reference.starts_with("each.value")) {
-        found.extend(of.get("for_each_expression").map(references).unwrap_or_default());
+        found.extend(of.get("for_each_expression").map_or_default(references));
     }
     found
 }

@@ -50,7 +50,7 @@ pub fn traces(module: &Module, resource: Cursor, variables: Option<Cursor>) -> V
 /// Traces the `for_each` or `count` expression of a block in `module`.
 fn repetition(module: &Module, expression: Option<Cursor>, variables: Option<Cursor>) -> Vec<TracedOrigin> {
     let mut tracer = Tracer { trace: AttributeTrace::default(), variables, followed: 0 };
-    tracer.expression(module, &expression.map(references).unwrap_or_default(), None, true);
+    tracer.expression(module, &expression.map_or_default(references), None, true);
     tracer.trace.origins
 }
 
@@ -86,7 +86,7 @@ fn own_inputs(module: &Module, variables: Option<Cursor>) -> ModuleInputs {
     let given = module.calls.map_or(variables, |(_, call)| call.get("expressions"));
     let is_external = module.external().is_some();
     let mut inputs = ModuleInputs { module: module.address(), is_external, ..ModuleInputs::default() };
-    for (name, _) in given.map(Cursor::members).unwrap_or_default().take(MAX_INPUTS) {
+    for (name, _) in given.map_or_default(Cursor::members).take(MAX_INPUTS) {
         let mut tracer = Tracer { trace: AttributeTrace::default(), variables, followed: 0 };
         tracer.expression(module, &[format!("var.{name}")], None, true);
         inputs.suppliers.extend(tracer.trace.suppliers);

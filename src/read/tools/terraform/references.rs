@@ -98,8 +98,8 @@ pub fn configured(module: &Module, resource: Cursor) -> ResolvedReferences {
 
 /// Adds the resources that only `for_each`, `count` or `depends_on` references.
 fn add_meta_dependencies(dependencies: &mut Vec<Dependency>, module: &Module, resource: Cursor) {
-    let for_each = resource.get("for_each_expression").map(references).unwrap_or_default();
-    let count = resource.get("count_expression").map(references).unwrap_or_default();
+    let for_each = resource.get("for_each_expression").map_or_default(references);
+    let count = resource.get("count_expression").map_or_default(references);
     let targets: Vec<String> =
         for_each.into_iter().chain(count).chain(resource.texts("depends_on")).collect();
 
@@ -138,7 +138,7 @@ fn follow(referenced: &mut Referenced, module: &Module, reference: &str, kind: L
         (Some("var"), Some(name), _) => {
             let Some((caller, call)) = module.calls else { return };
             let argument = call.get("expressions").and_then(|expressions| expressions.get(name));
-            for reference in argument.map(|argument| references_of(argument, call)).unwrap_or_default() {
+            for reference in argument.map_or_default(|argument| references_of(argument, call)) {
                 follow(referenced, caller, &reference, kind, depth - 1);
             }
         }
@@ -177,7 +177,7 @@ fn follow_outputs(
         if selected.is_some_and(|selected| selected != name) {
             continue;
         }
-        for reference in output.get("expression").map(references).unwrap_or_default() {
+        for reference in output.get("expression").map_or_default(references) {
             follow(referenced, module, &reference, kind, depth);
         }
     }

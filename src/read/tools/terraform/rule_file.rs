@@ -85,7 +85,7 @@ fn nested(
 ) {
     let document = reader.document;
     let mode = document.member(outer, "nesting_mode").or_else(|| document.member(outer, "nesting"));
-    let mode = mode.map(|mode| document.text(mode)).unwrap_or_default();
+    let mode = mode.map_or_default(|mode| document.text(mode));
     let inside = match mode.as_str() {
         "list" | "set" => Some(Step::AnyElement),
         "map" => Some(Step::Any),

@@ -87,7 +87,7 @@ fn object<'d>(resource: Cursor, instance: Cursor<'d>) -> Option<StateObject<'d>>
 
 /// A `.tfstate` file stores the parts of an address separately.
 fn compose_address(resource: Cursor, instance: Cursor, r#type: &str, is_data_source: bool) -> Option<String> {
-    let module = resource.text_of("module").map(|module| module + ".").unwrap_or_default();
+    let module = resource.text_of("module").map_or_default(|module| module + ".");
     let mode = if is_data_source { "data." } else { "" };
     let name = resource.text_of("name")?;
     let key = instance.get("index_key").map(|key| match key.text() {

@@ -29,7 +29,7 @@ pub fn state_problems(decision: &ResourceDecision, three_way: Option<&ThreeWay>)
     let is_renamed =
         |context: &SiteContext| renamed.iter().any(|(_, added)| added.site.path == context.site.path);
     let mut recorded: Vec<SiteContext> =
-        three_way.map(|three_way| three_way.outdated_in_state(decision)).unwrap_or_default();
+        three_way.map_or_default(|three_way| three_way.outdated_in_state(decision));
     recorded.retain(|context| !is_renamed(context));
     let (missing, mut retyped): (Vec<&SiteContext>, Vec<&SiteContext>) =
         recorded.iter().partition(|context| context.old.is_none());

@@ -165,7 +165,7 @@ pub fn join(local: &Differences, drift: Option<&Differences>) -> Vec<JoinedDiffe
         rules: local.rules(),
     };
     let by_program = differences(local);
-    let by_service = drift.map(differences).unwrap_or_default();
+    let by_service = drift.map_or_default(differences);
     let drift_by_path: BTreeMap<&Path, &PathDifference> =
         by_service.iter().map(|found| (&found.path, found)).gather();
     let local_paths: BTreeSet<&Path> = by_program.iter().map(|found| &found.path).gather();
@@ -266,7 +266,7 @@ impl ThreeDocuments<'_> {
 
     /// Combines the differences at one path: old versus new (`local`) and remote versus new (`drift`).
     fn joined(&self, local: Option<&PathDifference>, drift: Option<&PathDifference>) -> JoinedDifference {
-        let path = local.or(drift).map(|found| found.path.clone()).unwrap_or_default();
+        let path = local.or(drift).map_or_default(|found| found.path.clone());
 
         // If only one comparison differs here, look up the missing old or remote value in its document.
         let local_values = local.map(|found| found.values);

@@ -21,7 +21,7 @@ impl<'d> NestedCosts<'d> {
         NestedCosts {
             rules: local.sites.differences.rules(),
             local: costs_by_path(local),
-            drift: drift.map(costs_by_path).unwrap_or_default(),
+            drift: drift.map_or_default(costs_by_path),
         }
     }
 

@@ -6,7 +6,7 @@ use crate::syntax::cursor::{Cursor, documents};
 use crate::syntax::writer::{JsonWriter, point};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Limits, quoted};
-use saphyr_parser::{Event, Parser, ScalarStyle, Tag};
+use saphyr_parser::{Event, ParseOptions, Parser, ScalarStyle, Tag};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
@@ -87,7 +87,9 @@ impl YamlConverter<'_> {
             cursor: (0, text.len() - content.len()),
         };
 
-        for event in Parser::new_from_str(content) {
+        // Reading events does not recurse, so leave the depth to the limit for JSON, which has a clearer error.
+        let options = ParseOptions::default().max_block_depth(usize::MAX);
+        for event in Parser::new_from_str_with_options(content, options) {
             let (event, span) =
                 event.map_err(|error| converter.syntax_error(error.info(), error.marker().index()))?;
             converter.event =

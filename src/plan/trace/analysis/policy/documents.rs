@@ -31,7 +31,7 @@ impl<'d> PolicyPair<'d> {
 
     /// Where the new policy is, or else where the old one was.
     pub fn path(&self) -> Path {
-        self.sides().next_back().map(|policy| policy.path.clone()).unwrap_or_default()
+        self.sides().next_back().map_or_default(|policy| policy.path.clone())
     }
 }
 

@@ -161,7 +161,7 @@ impl StackEmitter<'_> {
             other_reasons: resource.reason.into_iter().filter(|reason| *reason == TYPE_CHANGE).collect(),
             old_object: resource.old_object(),
             has_unknown_effect: makes_unknown_call(resource),
-            settings: Rc::new(resource.old.as_deref().map(disks::settings).unwrap_or_default()),
+            settings: Rc::new(resource.old.as_deref().map_or_default(disks::settings)),
             replace_paths: replace_paths(resource),
             ..ResourceChange::new(&PROFILE, Section::Planned, resource.id.clone(), r#type)
         }
@@ -214,7 +214,7 @@ impl StackEmitter<'_> {
 
         let old = if resource.action == Action::Create { None } else { resource.old.as_ref() };
         let new = if resource.is_removal() { None } else { resource.new.as_ref() };
-        let [old, new] = [old, new].map(|side| side.map(|side| flatten(side, resource)).unwrap_or_default());
+        let [old, new] = [old, new].map(|side| side.map_or_default(|side| flatten(side, resource)));
         let mut sides = self.values(builder, change, [&old, &new]);
         if !resource.has_values {
             let valueless =

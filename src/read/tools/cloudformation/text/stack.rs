@@ -110,8 +110,7 @@ fn attribute_set_by<'n>(
 ) -> Option<&'n str> {
     let latest = resource.latest();
     let line = facts.and_then(|facts| line_in(facts, &latest.r#type)).unwrap_or_default();
-    let readable =
-        SchemaTable::new(&line).get(&latest.r#type).map(|schema| schema.readable).unwrap_or_default();
+    let readable = SchemaTable::new(&line).get(&latest.r#type).map_or_default(|schema| schema.readable);
     if readable.split(' ').any(|name| name == property) {
         return Some(property);
     }

@@ -92,7 +92,7 @@ impl Expr {
     }
 
     pub fn as_written(node: Option<Cursor>) -> Expr {
-        node.map(|node| Expr::from_json(node, 0)).unwrap_or_default()
+        node.map_or_default(|node| Expr::from_json(node, 0))
     }
 
     /// Builds a map without its absent values.

@@ -141,7 +141,7 @@ pub fn mark_unfinished(run: &mut TextRun) {
     }
 
     let groups = group_steps(run);
-    let counts = run.totals.as_ref().map(|totals| totals.counts).unwrap_or_default();
+    let counts = run.totals.as_ref().map_or_default(|totals| totals.counts);
     let is_short = |op: &str, count: usize| {
         let started = groups.iter().filter(|group| group.is_counted_as(op));
         started.filter(|group| !group.0.iter().any(|step| step.has_failed)).count() > count

@@ -229,7 +229,7 @@ impl<'t> BodyParser<'t> {
     }
 
     fn mark_damaged(&mut self) {
-        self.body.damage = self.body.damage.or(Some(self.line().map(LogLine::span).unwrap_or_default()));
+        self.body.damage = self.body.damage.or(Some(self.line().map_or_default(LogLine::span)));
     }
 
     fn eat(&mut self, token: &str) -> bool {

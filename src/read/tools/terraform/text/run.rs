@@ -396,7 +396,7 @@ impl<'p> RunTracker<'p> {
 
     fn add_stack(&mut self, mut run: PlanRun) {
         if let Some((reason, span)) = run.defect() {
-            let subject = run.name.as_ref().map(|name| format!(" for `{name}`")).unwrap_or_default();
+            let subject = run.name.as_ref().map_or_default(|name| format!(" for `{name}`"));
             let problem =
                 Problem::new(Code::PlanFragment, format!("incomplete plan{subject}: {reason}"), span);
             self.plan.problems.push(problem.with_note("Changes may be missing."));
