@@ -12,7 +12,7 @@ await runAsScript(import.meta.url, () => {
   // Some versions of `npm pack` run this hook despite --ignore-scripts.
   const { npm_config_ignore_scripts: ignoreScripts } = process.env;
   if (ignoreScripts === "true" || isInstallingDevDependencies() || isUpToDate()) return;
-  runScript("setup.mjs", "--no-system-packages");
+  runScript("setup.mjs");
   runScript("build.mjs", "package");
 });
 
@@ -36,11 +36,11 @@ function isUpToDate() {
 /**
  * Sends all output to standard error, because callers parse the standard output of `npm pack`.
  * @param {string} script
- * @param {string} argument
+ * @param {string[]} args
  * @returns {void}
  */
-function runScript(script, argument) {
-  const { status } = spawnSync(process.execPath, [join(root, "scripts", "build", script), argument], {
+function runScript(script, ...args) {
+  const { status } = spawnSync(process.execPath, [join(root, "scripts", "build", script), ...args], {
     stdio: ["ignore", 2, 2],
   });
   if (status !== 0)

@@ -5,14 +5,14 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isStrict, npm, output, root, runAsScript, runQuietly } from "../process.mjs";
 import { browserPath, tryToInstallBrowser } from "../serve/browser.mjs";
-import { ensureWasmToolchain } from "./toolchain.mjs";
+import { ensureWasmTarget } from "./toolchain.mjs";
 
-const OLDEST_NODE = [20, 19];
+const OLDEST_NODE = 26;
 
 await runAsScript(import.meta.url, (args) => {
   requireNode();
   ensureCargo();
-  ensureWasmToolchain(say, !args.includes("--no-system-packages"));
+  ensureWasmTarget(say);
   ensureNpmPackages();
   if (args.includes("--tests")) {
     ensureRustComponents();
@@ -26,11 +26,9 @@ function say(line) {
 }
 
 function requireNode() {
-  const [major, minor] = process.versions.node.split(".").map(Number);
-  const [oldestMajor, oldestMinor] = OLDEST_NODE;
-  if (major > oldestMajor || (major === oldestMajor && minor >= oldestMinor)) return;
+  if (Number.parseInt(process.versions.node, 10) >= OLDEST_NODE) return;
   throw new Error(
-    `Node ${OLDEST_NODE.join(".")} or newer is needed, this is ${process.versions.node}: https://nodejs.org`,
+    `Node ${OLDEST_NODE} or newer is needed, this is ${process.versions.node}: https://nodejs.org`,
   );
 }
 

@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { output, root } from "../process.mjs";
-import { TARGET, wasmToolchain } from "./toolchain.mjs";
+import { TARGET } from "./toolchain.mjs";
 
 /** The npm packages that scripts are built with. A build that finds another one in a script fails: www/build/notices.ts. */
 const BUNDLED = [
@@ -111,7 +111,7 @@ function crates() {
 
 /** As its own notices say, which not every toolchain brings; its Unicode tables have the licence of those in a crate. */
 function standardLibrary(crates) {
-  const version = output(wasmToolchain().rustc, ["--version"]).split(" ")[1];
+  const version = output("rustc", ["--version"]).split(" ")[1];
   return {
     name: "rust-std",
     version,

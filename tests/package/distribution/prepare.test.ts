@@ -37,17 +37,13 @@ describe.skipIf(process.platform === "win32")("prepare", () => {
     });
   });
 
-  // Debian's toolchain is found by absolute path.
-  test.skipIf(existsSync("/usr/bin/rustc"))(
-    "fails without the WebAssembly target, and installs no system package",
-    () => {
-      expect(prepare("pack", ["cargo"])).toEqual({
-        status: 1,
-        stderr: expect.stringContaining("wasm32-unknown-unknown"),
-        usedApt: false,
-      });
-    },
-  );
+  test("fails without the WebAssembly target, and installs no system package", () => {
+    expect(prepare("pack", ["cargo"])).toEqual({
+      status: 1,
+      stderr: expect.stringContaining("wasm32-unknown-unknown"),
+      usedApt: false,
+    });
+  });
 
   test.each(["ci", "install"])("does not build for npm %s in the checkout", (command) => {
     expect(prepare(command, []).status).toBe(0);
