@@ -32,7 +32,7 @@ export function realisticPlan(changes) {
     .map((text) => ({ text, count: changeCount(JSON.parse(text)) }))
     .filter(({ count }) => count > 0);
   const modules = [];
-  for (let left = changes; left > 0; ) {
+  for (let left = changes; left > 0;) {
     for (const { text, count } of recorded) {
       if (count > left) continue;
       left -= count;

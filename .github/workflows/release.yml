@@ -14,14 +14,14 @@ jobs:
     permissions:
       contents: read
     env:
-      RUSTUP_TOOLCHAIN: 1.95.0 # Overrides rust-toolchain.toml, so that a new Rust release cannot fail the build.
+      RUSTUP_TOOLCHAIN: 1.100.1 # Overrides rust-toolchain.toml, so that a new Rust release cannot fail the build.
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
       - run: node scripts/release/release.mjs "$GITHUB_REF_NAME" --check
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update
@@ -65,7 +65,7 @@ jobs:
           name: release
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24 # Trusted publishing requires npm 11.5.1.
+          node-version: 26
           package-manager-cache: false
       - run: npm publish ./*.tgz --ignore-scripts
 

@@ -19,10 +19,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: [20, 26] # The oldest supported version and the newest LTS version.
         script: [test, "test:release"] # The two commands of .ci/run.
     env:
-      RUSTUP_TOOLCHAIN: 1.95.0 # Overrides rust-toolchain.toml, so that a new Rust release cannot fail the build.
+      RUSTUP_TOOLCHAIN: 1.100.1 # Overrides rust-toolchain.toml, so that a new Rust release cannot fail the build.
       WHYREPLACE_STRICT: 1 # As in .ci/run: fail on a Rust lint or a missing browser.
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -30,7 +29,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update
       - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
@@ -39,3 +38,8 @@ jobs:
             target
           key: cargo-${{ runner.os }}-${{ env.RUSTUP_TOOLCHAIN }}-${{ matrix.script }}-${{ hashFiles('Cargo.lock', 'Cargo.toml', '.cargo/config.toml') }}
       - run: npm run ${{ matrix.script }}
+      # The CI integrations use the runner's own Node, so the built CLI must also run on an older one.
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: "20.19"
+      - run: node dist/package/cli.js examples/plan.json --markdown

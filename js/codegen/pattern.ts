@@ -11,12 +11,7 @@ export const SOME_KEYS = "?";
 
 /** One pattern segment. Keys start with a dot, and numbers are list indexes. */
 export type PatternStep =
-  | `.${string}`
-  | number
-  | typeof ELEMENT
-  | typeof ANY
-  | typeof SOME_ELEMENTS
-  | typeof SOME_KEYS;
+  `.${string}` | number | typeof ELEMENT | typeof ANY | typeof SOME_ELEMENTS | typeof SOME_KEYS;
 
 /** Splits a pattern in the core's notation into segments. */
 export function stepsOf(path: string): PatternStep[] {

@@ -10,10 +10,7 @@ type Computed<Word extends string> = Word extends unknown
   : never;
 
 type Spelled<Word extends string> =
-  | WordName
-  | `${WordName}(${string}`
-  | `${string} ${string}`
-  | Computed<Word>;
+  WordName | `${WordName}(${string}` | `${string} ${string}` | Computed<Word>;
 
 export type SpelledRules<Word extends string> = Readonly<
   Record<string, Readonly<Record<string, Spelled<Word> | readonly Spelled<Word>[]>>>

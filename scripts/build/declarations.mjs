@@ -7,7 +7,7 @@ import path from "node:path";
  * @param {string} folder
  * @param {string[]} names The files below `folder`.
  * @param {string} listing The output of `tsc --listFilesOnly`, which has forward slashes on every platform.
- * @param {path.PlatformPath} platform
+ * @param {typeof path.posix} platform
  * @returns {string[]} The paths of the declarations that are not listed.
  */
 export function unusedDeclarations(folder, names, listing, platform = path) {

@@ -96,7 +96,7 @@ export async function startPlugin(binary, env) {
     request.setTimeout(CALL_TIMEOUT_MS, () => request.close());
     /** @type {Buffer[]} */
     const chunks = [];
-    request.on("data", (chunk) => chunks.push(chunk)).on("error", () => {});
+    request.on("data", (/** @type {Buffer} */ chunk) => chunks.push(chunk)).on("error", () => {});
     await new Promise((resolve) => request.on("close", resolve).end(body));
     return chunks.length > 0 ? Buffer.concat(chunks).subarray(GRPC_HEADER_SIZE) : undefined;
   }

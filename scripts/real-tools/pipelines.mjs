@@ -117,7 +117,7 @@ const SERVICES = {
   },
   gitlab: {
     tools: {
-      "gitlab-ci-local": "the npm package gitlab-ci-local, which needs Node.js 22",
+      "gitlab-ci-local": "the npm package gitlab-ci-local",
       rsync: "the package rsync",
     },
     runPipeline: runGitLab,

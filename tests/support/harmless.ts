@@ -116,7 +116,7 @@ const isPlain = (text: string): boolean => text.replace(HARMLESS_TOKEN, "") === 
 /** Replaces each CommonMark code span in a line with a space. */
 function outsideOfCode(line: string): string {
   let out = "";
-  for (let at = 0; at < line.length; ) {
+  for (let at = 0; at < line.length;) {
     const [fence = ""] = /^`*/.exec(line.slice(at)) ?? [];
     if (fence === "") {
       out += line[at];

@@ -10,8 +10,8 @@ import { npm, root, run } from "../../process.mjs";
 /** @typedef {import("./project.mjs").Project} Project */
 /** @typedef {import("./project.mjs").Variables} Variables */
 
-// This is the SDK that npm selects on Node.js 20. Pulumi does not support TypeScript 7.
-const PACKAGES = ["@pulumi/pulumi@3.248.0", "typescript@5.9.3", "@types/node@18"];
+// Pulumi does not support TypeScript 7, and 6 deprecates the module settings of older projects.
+const PACKAGES = ["@pulumi/pulumi@3.280.0", "typescript@5.9.3", "@types/node@26"];
 const SDK_FOLDER = join(root, "target", "pulumi");
 
 /** The module settings of `pulumi new typescript`, today and in older projects. */

@@ -178,7 +178,7 @@ const INSTANCE = /\[("(?:[^"\\]|\\.)*")\]/gs;
 function wordsIn(rule: string): string[] {
   let text = rule.replace(QUOTED, "");
   // Parentheses may be nested, so remove the innermost ones until none are left.
-  for (let before = ""; before !== text; ) [before, text] = [text, text.replace(/\([^()]*\)/g, "")];
+  for (let before = ""; before !== text;) [before, text] = [text, text.replace(/\([^()]*\)/g, "")];
   const words = text.slice(text.indexOf(": ") + 1).split(",");
   return words.map((word) => word.trim()).filter((word) => /^[a-z][a-z0-9-]*$/.test(word));
 }
