@@ -57,8 +57,8 @@ def erased_state(name: str) -> ValueError:
         "Cannot tell whether to replace the resource for " + name + ".",
         "If the provider lacks an update method, an update has erased the state.",
         "Add one that returns outputs(news, response).",
-        "Then undo any edits, and run pulumi up once without the provider's diff",
-        "to restore the state.",
+        "To restore the state, undo any edits, and run pulumi up once",
+        "with a diff that only returns DiffResult(changes=True).",
     ]
     return ValueError(" ".join(sentences))`,
   `

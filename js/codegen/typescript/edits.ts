@@ -79,7 +79,8 @@ function erasedState(name: string): Error {
     "Cannot tell whether to replace the resource for " + name + ".",
     "If the provider lacks an update method, an update has erased the state.",
     "Add one that returns outputs(news, response).",
-    "Then undo any edits, and run pulumi up once without the provider's diff to restore the state.",
+    "To restore the state, undo any edits, and run pulumi up once",
+    "with a diff that only returns { changes: true }.",
   ];
   return new Error(sentences.join(" "));
 }`,

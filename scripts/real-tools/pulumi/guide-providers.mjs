@@ -1,6 +1,7 @@
 // @ts-check
 // Projects with each provider of docs/providers.md: generated TypeScript, the package, and generated Python.
 
+import { readdirSync } from "node:fs";
 import { builtPackage } from "./harness.mjs";
 import { typeScriptProject } from "./node-project.mjs";
 import { sample, withRules } from "./samples.mjs";
@@ -39,7 +40,8 @@ async function inTypeScript(harness, { part, rules, url }, diff) {
 async function inPython(harness, { part, rules, url }) {
   const { toPython } = await builtPackage();
   const project = harness.project({ env: { TOPICS_URL: url, no_proxy: "127.0.0.1" } });
-  project.copy(new URL("__main__.py", part), "__main__.py");
+  const modules = readdirSync(new URL(".", part)).filter((name) => name.endsWith(".py"));
+  for (const name of modules) project.copy(new URL(name, part), name);
   project.write("Pulumi.yaml", "name: topics\nruntime: python\n");
   project.write("normalize.py", toPython({ "*": rules }));
   project.write("provider.py", sample(GUIDE, "class TopicProvider"));

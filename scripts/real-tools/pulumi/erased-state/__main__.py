@@ -1,20 +1,8 @@
-"""Declares the topic of spec.json with the guide's provider, less the methods that it lists."""
+"""Declares the topic of spec.json."""
 
-import json
-from pathlib import Path
+from pulumi.dynamic import Resource
 
-from pulumi.dynamic import Resource, ResourceProvider
-
-from provider import TopicProvider
-
-SPEC = json.loads(Path("spec.json").read_text())
-
-
-class Provider(TopicProvider):
-    if "update" in SPEC["without"]:
-        update = ResourceProvider.update
-    if "diff" in SPEC["without"]:
-        diff = ResourceProvider.diff
+from subclass import SPEC, Provider
 
 
 class Topic(Resource):

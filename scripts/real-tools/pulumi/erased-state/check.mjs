@@ -9,6 +9,7 @@ import { withService } from "../topic-service.mjs";
 
 /** @typedef {import("../harness.mjs").Harness} Harness */
 /** @typedef {import("../project.mjs").Project} Project */
+/** @typedef {"without update" | "always updates" | "complete"} Variant */
 
 const UP = "pulumi up --yes --skip-preview";
 
@@ -30,10 +31,10 @@ export async function check(harness) {
 
 /** @type {(project: Project, service: NamedTopicService, law: Harness["law"]) => Promise<void>} */
 async function playLife(project, service, law) {
-  /** @type {(script: string, without: string[], inputs?: object) => Promise<object>} */
-  const run = async (script, without, inputs = INPUTS) => {
+  /** @type {(script: string, variant: Variant, inputs?: object) => Promise<object>} */
+  const run = async (script, variant, inputs = INPUTS) => {
     service.writes.length = 0;
-    project.write("spec.json", JSON.stringify({ inputs, without }));
+    project.write("spec.json", JSON.stringify({ inputs, variant }));
     const { status, stdout, stderr } = await project.run(script);
 
     const namesUpdate = `${stdout}${stderr}`.includes("lacks an update method");
@@ -46,16 +47,20 @@ async function playLife(project, service, law) {
   const passed = (/** @type {string[]} */ ...requests) => ({ result: "passed", requests });
   const refused = { result: "refused", requests: [] };
 
-  law("the first run creates", await run(`pulumi stack init dev && ${UP}`, ["update"]), passed("POST"));
-  law("the second run erases the state", await run(UP, ["update"]), passed());
-  law("the third run is refused", await run(UP, ["update"]), refused);
-  law("a refresh replaces nothing", await run(`${UP} --refresh`, ["update"]), refused);
-  law("adding update is not enough", await run(UP, []), refused);
+  law("the first run creates", await run(`pulumi stack init dev && ${UP}`, "without update"), passed("POST"));
+  law("the second run erases the state", await run(UP, "without update"), passed());
+  law("the third run is refused", await run(UP, "without update"), refused);
+  law("a refresh replaces nothing", await run(`${UP} --refresh`, "without update"), refused);
+  law("adding update is not enough", await run(UP, "complete"), refused);
 
-  law("one run without diff updates", await run(UP, ["diff"]), passed("PUT"));
-  law("the rewritten name then only updates", await run(`${UP} --refresh`, []), passed("PUT"));
+  law("one run with a diff that always changes updates", await run(UP, "always updates"), passed("PUT"));
+  law("the rewritten name then only updates", await run(`${UP} --refresh`, "complete"), passed("PUT"));
 
   const withoutZone = { ...INPUTS, zone: undefined };
-  law("removing a computed input replaces nothing", await run(UP, [], withoutZone), passed("PUT"));
-  law("an edit replaces", await run(UP, [], { ...withoutZone, name: "two.test." }), passed("POST", "DELETE"));
+  law("removing a computed input replaces nothing", await run(UP, "complete", withoutZone), passed("PUT"));
+  law(
+    "an edit replaces",
+    await run(UP, "complete", { ...withoutZone, name: "two.test." }),
+    passed("POST", "DELETE"),
+  );
 }

@@ -1,4 +1,4 @@
-// Declares the topic of spec.json with the guide's provider, less the methods that it lists.
+// Declares the topic of spec.json with the guide's provider, in the variant that it names.
 
 import { readFileSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
@@ -7,8 +7,9 @@ import { provider } from "./provider";
 
 class Topic extends pulumi.dynamic.Resource {}
 
-const { inputs, without } = JSON.parse(readFileSync("spec.json", "utf8"));
+const { inputs, variant } = JSON.parse(readFileSync("spec.json", "utf8"));
 const methods: pulumi.dynamic.ResourceProvider = { ...provider, diff };
-for (const name of without) Reflect.deleteProperty(methods, name);
+if (variant === "without update") Reflect.deleteProperty(methods, "update");
+if (variant === "always updates") methods.diff = async () => ({ changes: true });
 
 new Topic(methods, "orders", inputs);

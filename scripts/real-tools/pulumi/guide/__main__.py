@@ -7,19 +7,11 @@ from typing import Any
 import pulumi
 from pulumi.dynamic import Resource
 
-from provider import TopicProvider
+from subclass import WithToken
 
 
 class Topic(Resource):
     pass
-
-
-class WithToken(TopicProvider):
-    def __init__(self, token: str) -> None:
-        self.token = token
-
-    def delete(self, id_: str, props: dict[str, Any]) -> None:
-        TopicProvider.delete(self, f"{id_}?{self.token}", props)
 
 
 def expanded(value: Any) -> Any:

@@ -74,7 +74,7 @@ async function inTypeScript(harness, url) {
 async function inPython(harness, url) {
   const { toPython } = await builtPackage();
   const project = harness.project({ env: { TOPICS_URL: url, no_proxy: "127.0.0.1" } });
-  project.copy(new URL("__main__.py", import.meta.url), "__main__.py");
+  for (const name of ["__main__.py", "subclass.py"]) project.copy(new URL(name, import.meta.url), name);
   project.write("Pulumi.yaml", "name: topics\nruntime: python\n");
   project.write("normalize.py", toPython(RULES));
   project.write("provider.py", sample(GUIDE, "class TopicProvider"));
