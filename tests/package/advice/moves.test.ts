@@ -300,6 +300,18 @@ describe("a module call that gains or loses its instance keys gets one block", (
     ]);
   });
 
+  test.each(["eu", "us"])("also if only its database shows that it was %s", (kept) => {
+    const instance = (module: string, action: Member["action"], region: string) => [
+      { address: `${module}.terraform_data.database`, action, trigger: `${region}-database` },
+      { address: `${module}.terraform_data.role`, action, trigger: "monitoring-role" },
+    ];
+    const plan = asJson([
+      ...["eu", "us"].flatMap((region) => instance(`module.shop["${region}"]`, "delete", region)),
+      ...instance("module.shop", "create", kept),
+    ]);
+    expect(decide(plan).moves).toEqual([`module.shop["${kept}"] > module.shop`]);
+  });
+
   test.each([[["queue"]], [["queue", "role"]]])(
     "unless the database is another instance's than %j",
     (others) => {

@@ -165,6 +165,9 @@ impl<'o> InstanceMatcher<'_, 'o> {
         }
 
         for agreement in &agreements {
+            if without_last_key(&agreement.addresses.from) == agreement.addresses.to {
+                self.break_ties(agreement);
+            }
             if !self.is_new_key(agreement) {
                 continue;
             }
@@ -178,6 +181,20 @@ impl<'o> InstanceMatcher<'_, 'o> {
                     None => Grade::Likely,
                 };
                 self.pair(object, slot, grade, doubt);
+            }
+        }
+    }
+
+    /// If a call loses its keys, a member that is alike in all instances comes from the one that the other members identify.
+    fn break_ties(&mut self, agreement: &Agreement) {
+        for InstanceMember { object, slot, comparison } in &agreement.members {
+            let Some(slot) = slot else { continue };
+            let is_tied = self.matching.origin[slot.index].is_some_and(|matched| matched.doubt.is_some());
+            let is_free =
+                self.matching.destination[object.index].is_none_or(|matched| matched.doubt.is_some());
+            let fits = comparison.forcing() < Forcing::Always && comparison.distinguishing().next().is_none();
+            if is_tied && is_free && fits && object.action == Action::Delete {
+                self.pair(object, slot, Grade::Likely, None);
             }
         }
     }
