@@ -82,6 +82,21 @@ describe.each(Object.entries(planFormats("delete")).filter(([format]) => format 
   },
 );
 
+test.each([
+  ["whole", "@@ -1,3 +1,3 @@"],
+  ["cut", "@@ -1,7 +1,7 @@"],
+])("a comment in a %s diff is no resource of a plan", (_, header) => {
+  const hunk = `${header}\n # image.tag will be replaced by the pipeline\n image:\n-  tag: b\n+  tag: c\n`;
+  const { stdout } = runCliWith({ "a.diff": ofFile("values.yaml", hunk) }, ["a.diff", "--json"]);
+  expect(JSON.parse(stdout).findings).toMatchObject([{ path: "image.tag" }]);
+});
+
+test("a comment in a diff of Terraform code is no resource of a plan", () => {
+  const context = ' # aws_instance.web will be replaced if this changes\n resource "aws_instance" "web" {\n';
+  const diff = ofFile("main.tf", `@@ -1,4 +1,4 @@\n${context}-  ami = "b"\n+  ami = "c"\n }\n`);
+  expect(review(diff).format).toBe("refused");
+});
+
 test("an indented plan after a cut diff is read", () => {
   const plan = planFormats("delete")["Terraform text"]?.replace(/^/gm, "  ");
   expect(resultOf(`${ofFile("main.tf", `@@ -1,90 +1,87 @@\n${BLOCK}`)}${plan}`)).toBe("failed");

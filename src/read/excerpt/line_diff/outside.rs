@@ -13,6 +13,9 @@ const HINTS: Needles = Needles::new(&[("@@ -", 0), (") has ", 0), ("\n> ", 0)]);
 /// The unchanged lines that git prints around a change.
 const DEFAULT_CONTEXT: usize = 3;
 
+/// The most comments above a resource of a plan: its address, and its reasons.
+const MAX_HEADER_LINES: usize = 4;
+
 /// The part of a hunk that is still to come.
 struct OpenHunk {
     margin: usize,
@@ -75,7 +78,8 @@ pub fn file_content(lines: &[&str]) -> Vec<bool> {
 
 /// For each of the leading lines that a hunk's counts include, whether it is certain to belong to that hunk.
 ///
-/// If a hunk is cut, as by `head`, an indented plan after it looks like context. So only a whole hunk's context is certain.
+/// If a hunk is cut, as by `head`, an indented plan after it looks like context. So only a whole hunk's context is certain,
+/// and any comment that heads no resource.
 fn hunk_content(mut hunk: OpenHunk, lines: &[&str]) -> Vec<bool> {
     let counted = lines.iter().take_while(|line| !starts_resource(line) && hunk.take(line));
     let is_changed: Vec<bool> = counted.map(|line| line.starts_with(['+', '-'])).collect();
@@ -84,7 +88,19 @@ fn hunk_content(mut hunk: OpenHunk, lines: &[&str]) -> Vec<bool> {
     let leading = is_changed.iter().take_while(|is_changed| !**is_changed).count();
     let trailing = is_changed.iter().rev().take_while(|is_changed| !**is_changed).count();
     let has_usual_context = leading < is_changed.len() && trailing <= leading.max(DEFAULT_CONTEXT);
-    if hunk.is_complete() && has_usual_context { vec![true; is_changed.len()] } else { is_changed }
+    let is_whole = hunk.is_complete() && has_usual_context;
+    (0..is_changed.len()).map(|at| is_whole || is_changed[at] || starts_with_remark(&lines[at..])).collect()
+}
+
+/// Whether the first line is a comment such as `# image.tag will be replaced`, with no resource of a plan below it.
+fn starts_with_remark(lines: &[&str]) -> bool {
+    let [first, below @ ..] = lines else { return false };
+    first.trim_start().starts_with('#') && !below.iter().take(MAX_HEADER_LINES).any(|line| opens_block(line))
+}
+
+/// Whether a line opens a resource after some margin, unlike the context of a configuration.
+fn opens_block(line: &str) -> bool {
+    [" resource \"", " data \""].iter().any(|keyword| line.find(keyword).is_some_and(|column| column > 0))
 }
 
 /// Whether a line starts a resource of a plan that is not indented.
