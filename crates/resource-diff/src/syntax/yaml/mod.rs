@@ -23,7 +23,12 @@ use scalar::{PlainScalar, resolve};
 /// # Errors
 /// A syntax error, or a construct without a JSON equivalent. The span is in `text`.
 pub fn to_json(text: &str, annotations: Annotations) -> Result<JsonWriter, Problem> {
-    let convert = |text| YamlConverter::convert(text, YamlMode::File(annotations));
+    convert_leniently(text, YamlMode::File(annotations))
+}
+
+/// After a syntax error, tries again with the indentation that libyaml does not require.
+fn convert_leniently(text: &str, mode: YamlMode) -> Result<JsonWriter, Problem> {
+    let convert = |text| YamlConverter::convert(text, mode);
     let problem = match convert(text) {
         Err(problem) if problem.code == Code::YamlSyntax => problem,
         result => return result,
@@ -43,7 +48,7 @@ pub fn to_json(text: &str, annotations: Annotations) -> Result<JsonWriter, Probl
 /// # Errors
 /// As [`to_json`], and for tags, non-string keys and multiple documents.
 pub fn to_lossless_json(text: &str) -> Result<String, Problem> {
-    YamlConverter::convert(text, YamlMode::Lossless).map(|writer| writer.json)
+    convert_leniently(text, YamlMode::Lossless).map(|writer| writer.json)
 }
 
 /// Converts one document so that scalars are equal only if they are spelled alike, unlike `"NO"` and `NO`, or
@@ -52,7 +57,7 @@ pub fn to_lossless_json(text: &str) -> Result<String, Problem> {
 /// # Errors
 /// As [`to_lossless_json`].
 pub fn to_spelled_json(text: &str) -> Result<String, Problem> {
-    YamlConverter::convert(text, YamlMode::Spelled).map(|writer| writer.json)
+    convert_leniently(text, YamlMode::Spelled).map(|writer| writer.json)
 }
 
 /// Removes the tag from a line that starts with `!!merge <<`, which is how yq and yamlfmt write `<<`.
