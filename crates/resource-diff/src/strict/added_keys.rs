@@ -23,6 +23,8 @@ use json_diff::json::Document;
 use json_diff::kinds::ChangeKind;
 use json_diff::path::{Path, Step};
 use json_diff::path_set::PatternSet;
+use json_diff::sort::Gather;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// Returns the path of each such key, and whether only a replacement could remove it.
@@ -56,8 +58,24 @@ pub fn added_keys(
     let changed: PatternSet = changes.iter().map(without_indexes).collect();
 
     let against_inputs = compare(live, &inputs.new);
-    let added = extra_keys(&against_inputs).filter(|(_, key)| changed.meet(&without_indexes(key)));
+    let moved = moved_keys(&against_inputs);
+    let is_added = |key: &Path| changed.meet(key) && !moved.contains(&key.to_string());
+    let added = extra_keys(&against_inputs).filter(|(_, key)| is_added(&without_indexes(key)));
     added.map(|(decision, key)| (key.path(), decision.forces_replace())).collect()
+}
+
+/// The keys that some elements lack at least as often as others have them in excess. That happens if a set is reordered, and
+/// the service's own keys keep its elements from being paired by their values.
+fn moved_keys(sites: &DecidedSites) -> BTreeSet<String> {
+    let mut excess: BTreeMap<String, isize> = BTreeMap::new();
+    for (_, key) in sites.contexts(SiteDecision::is_real) {
+        let is_missing =
+            key.site.kind == ChangeKind::Add && key.differences.paths.ends_with_key(key.site.path);
+        if is_missing || is_extra_key(&key) {
+            *excess.entry(without_indexes(&key).to_string()).or_default() += if is_missing { -1 } else { 1 };
+        }
+    }
+    excess.into_iter().filter(|(_, excess)| *excess <= 0).map(|(key, _)| key).gather()
 }
 
 /// The keys of a key's or an element's path. Elements may move, so their indexes identify nothing.

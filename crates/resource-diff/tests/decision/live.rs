@@ -166,6 +166,22 @@ fn no_other_key_that_only_the_live_object_has_is_drift() {
 }
 
 #[test]
+fn a_key_that_moves_with_its_element_in_a_set_is_not_added() {
+    live_table! {
+        rules {"s": ["json", "set"]}
+        {"s": [{"n": "a", "p": 1}, {"n": "b"}]}, {"s": [{"n": "a", "p": 1}, {"n": "b"}]},
+        {"s": "[{\"n\":\"b\",\"v\":2},{\"n\":\"a\",\"p\":1,\"v\":2}]"},
+        {"s": "[{\"n\":\"a\",\"p\":1,\"v\":1},{\"n\":\"b\",\"v\":1}]"} => NoOp;
+        {"s": [{"n": "a", "p": 1}, {"n": "b"}]}, {"s": [{"n": "a", "p": 1}, {"n": "b"}]},
+        {"s": "[{\"n\":\"b\",\"p\":1,\"v\":2},{\"n\":\"a\",\"p\":1,\"v\":2}]"},
+        {"s": "[{\"n\":\"a\",\"p\":1,\"v\":1},{\"n\":\"b\",\"v\":1}]"} => Update;
+        {"s": [{"n": "a", "p": 1}, {"n": "b"}]}, {"s": [{"n": "a", "p": 1}, {"n": "b"}]},
+        {"s": "[{\"n\":\"a\",\"v\":2},{\"n\":\"b\",\"p\":1,\"v\":2}]"},
+        {"s": "[{\"n\":\"a\",\"p\":1,\"v\":1},{\"n\":\"b\",\"v\":1}]"} => Update;
+    }
+}
+
+#[test]
 fn optional_watches_a_map_or_an_omitted_list() {
     live_table! {
         rules {"tags.*": "optional", "roles": ["empty-is-missing", "optional"]}
