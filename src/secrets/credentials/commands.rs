@@ -10,7 +10,7 @@ const PIPED: &str = "echo ";
 const ACCOUNT: &str = " user ";
 
 /// A word on a line, and the text after which the rest of that line holds a credential. A space also matches a tab.
-pub const COMMANDS: [(&str, &str); 15] = [
+pub const COMMANDS: [(&str, &str); 18] = [
     ("curl", " -u "),
     ("curl", " --user "),
     ("login", " -p "),
@@ -21,6 +21,9 @@ pub const COMMANDS: [(&str, &str); 15] = [
     ("--password-stdin", PIPED),
     ("redis-cli", " -a "),
     ("sqlcmd", " -P "),
+    ("mongosh", " -p "),
+    ("ldapsearch", " -w "),
+    ("ConvertTo-SecureString", "ConvertTo-SecureString "),
     ("rabbitmqctl", " add_user "),
     ("requirepass", "requirepass "),
     ("machine", " password "),

@@ -362,7 +362,7 @@ mod tests {
         }
     }
 
-    const WORDS: &str = "name|value|insecure_value|kind|type|data|stringData|__provider|Secret|SecureString|DB_PW|\
+    const WORDS: &str = "name|value|insecure_value|kind|type|data|stringData|auths|__provider|Secret|SecureString|DB_PW|\
         authorization|credential|api-key|--token|--sas|\\[secret\\]|hunter2|a|é";
 
     /// Any nesting of samples and words in objects, lists, JSON strings and Base64.

@@ -5,7 +5,7 @@
 
 use super::commands::{BLANKS, CommandScanner};
 use super::generated::{MIN_LENGTH, MIN_TOKEN, generated_words, looks_generated};
-use super::urls::{SCHEME_END, url_passwords};
+use super::urls::{DSN_HOST, SCHEME_END, dsn_passwords, url_passwords};
 use super::yaml_block::{QUOTES, describes_secret, redacted_parts};
 use crate::secrets::names::{
     NameKind, is_reference, is_secret_data, is_secure_type, is_variable_name, is_variable_value,
@@ -54,7 +54,7 @@ const PRIVATE_KEY: &str = "PRIVATE KEY";
 /// A text has one of these if it has a credential that no name or command gives away.
 pub fn text_clues() -> Vec<String> {
     let mut clues = Vec::new();
-    for clue in TOKEN_PREFIXES.iter().chain(&[SCHEME_END, PRIVATE_KEY]) {
+    for clue in TOKEN_PREFIXES.iter().chain(&[SCHEME_END, DSN_HOST, PRIVATE_KEY]) {
         clues.push((*clue).to_owned());
     }
     for name in SIGNATURE_PARAMETERS.iter().chain(&KEY_PARAMETERS) {
@@ -137,7 +137,8 @@ fn located(text: &str, text_kind: TextKind) -> Vec<FoundCredential> {
         }
     }
 
-    let certain = scanner.tokens.into_iter().chain(private_keys(text)).chain(url_passwords(text));
+    let passwords = url_passwords(text).into_iter().chain(dsn_passwords(text));
+    let certain = scanner.tokens.into_iter().chain(private_keys(text)).chain(passwords);
     found.extend(certain.map(|range| (range, NameKind::Credential)));
 
     // The scanner does not know every syntax, so also hide words that look generated: in the whole text if it
@@ -862,6 +863,10 @@ mod tests {
         "STRIPE_KEY_BILLING=XX9f3c1ab47de05562 node app.js\nkeep",
         "- name: STRIPE_KEY_BILLING\n  type: SecureString\n  value: XXXX\n- keep",
         "tailscale up --authkey=XXXX\nkeep",
+        "mongosh -u admin -p XXXX\nkeep",
+        "ldapsearch -D cn=admin -w XXXX\nkeep",
+        "$a = ConvertTo-SecureString \"XXXX\" -AsPlainText -Force\nkeep",
+        "app:XXXX@tcp(keep:3306)/shop",
         "git clone https://ghp_XX000000000000000000@keep",
     ];
 

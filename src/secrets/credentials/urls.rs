@@ -7,6 +7,29 @@ use std::ops::Range;
 
 pub const SCHEME_END: &str = "://";
 
+/// Follows the password in a data source name of Go's MySQL driver, which has no scheme: `app:PASSWORD@tcp(db)/shop`.
+pub const DSN_HOST: &str = "@tcp(";
+
+/// Locates the passwords in such names.
+pub fn dsn_passwords(text: &str) -> Vec<Range<usize>> {
+    let mut passwords = Vec::new();
+    if !json::contains(text, DSN_HOST) {
+        return passwords;
+    }
+
+    let mut start = 0;
+    for (end, _) in text.match_indices(DSN_HOST) {
+        let login = text[start..end].rsplit([' ', '\t', '\n', '"', '\'']).next().unwrap_or_default();
+        let login = login.rsplit(SCHEME_END).next().unwrap_or_default();
+        let password = login.split_once(':').map_or("", |(_, password)| password);
+        if !password.is_empty() && password != "%s" && !is_reference(password) {
+            passwords.push(end - password.len()..end);
+        }
+        start = end;
+    }
+    passwords
+}
+
 /// Locates the passwords in URLs, which may contain unescaped delimiters, and the keys of Slack webhooks. The ranges are in order.
 pub fn url_passwords(text: &str) -> Vec<Range<usize>> {
     let mut passwords = Vec::new();
@@ -155,6 +178,13 @@ mod tests {
             let found = passwords(text);
             assert!(found.iter().any(|each| each.contains("abcdefabcdefabcdefabcdef")), "{text}");
         }
+    }
+
+    #[test]
+    fn a_data_source_name_needs_no_scheme() {
+        let text = r#"A=app:p@ss:1@tcp(db)/a {"b":"root:two@tcp(db)/b"} app@tcp(db) app:$PW@tcp(db) "%s:%s@tcp(%s)""#;
+        let found: Vec<&str> = dsn_passwords(text).into_iter().map(|range| &text[range]).collect();
+        assert_eq!(found, ["p@ss:1", "two"]);
     }
 
     proptest! {

@@ -42,6 +42,11 @@ describe("a guess from a weak name", () => {
     },
   );
 
+  test.each(["secrets_prod", "TLS_SECRET_STAGING"])("includes %s", (name) => {
+    const bucket = change("aws_s3_bucket.main", null, { bucket: NAME });
+    expect(printed(withVariables({ [name]: NAME }), bucket)).toContain(NAME);
+  });
+
   test("stays hidden in its own place", () => {
     const created = change("aws_lambda_function.api", null, { variables: { SECRETS_BUCKET: NAME } });
     expect(printed(created, unchanged("aws_s3_bucket.main", { id: NAME }))).not.toContain(NAME);
@@ -142,6 +147,8 @@ test.each([
   "dbPasswordBilling",
   "SMTP_PASS_BILLING",
   "JWT_SECRET_BILLING",
+  "jwt_secret_prod",
+  "API_TOKEN_PROD",
 ])("the copies of %s are hidden", (name) => {
   expect(printed(withVariables({ [name]: "Sunshine_123" }), copyOf("Sunshine_123"))).not.toContain(
     "Sunshine",
@@ -154,6 +161,11 @@ test.each([
   ["DB_PASSWORD_REGION", "eu-west-1"],
   ["SECRET_REPLICA", "eu-west-1"],
   ["secrets_primary", "eu-west-1"],
+  ["secrets_admin", "platform-team@example.com"],
+  ["GITHUB_TOKEN_OWNER", "AcmeCorp"],
+  ["AWS_SECRET_ACCOUNT", "123456789012"],
+  ["FORGOT_PASSWORD_SITE", "app.eu1.example.com"],
+  ["PROXY_PASS_BACKEND", "orders-api-v2"],
   ["PASSWORD_HELP", "https://shop.example/help"],
 ])("the copies of %s are printed", (name, value) => {
   expect(printed(withVariables({ [name]: value }), copyOf(value))).toContain(`b ${value}`);
@@ -165,6 +177,12 @@ test.each([
 ])("the secret in the credential %s is followed", (credential, secret) => {
   for (const name of ["DB_CREDENTIALS", "DB_CREDENTIALS_PROD"])
     expect(printed(withVariables({ [name]: credential }), copyOf(secret))).not.toContain(secret);
+});
+
+test("the logins in Docker's configuration are hidden", () => {
+  const auth = btoa("deploy:hunter2");
+  const input = JSON.stringify({ auths: { "registry.example.com": { auth } } });
+  expect(printed(change("terraform_data.app", null, { input }))).not.toContain(auth);
 });
 
 test("a parameter's name decides on its insecure_value, however many attributes it has", () => {
