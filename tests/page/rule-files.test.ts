@@ -61,6 +61,12 @@ test("a rule set replaces the page's keywords of its families, says so, and can 
   expect(await rules()).toEqual(own);
 });
 
+test("secret replaces nothing", async () => {
+  await shown.after(() => shown.fill("rules", '{"*": {"b": "write-only"}}'));
+  await shown.after(() => load(ruleSet("secrets.json", { "*": { b: "secret" } })));
+  expect(await rules()).toEqual({ "*": { b: ["write-only", "secret"] } });
+});
+
 test("a converted schema replaces nothing", async () => {
   await shown.after(() => shown.fill("rules", '{"topics:index:Topic": {"name": "mutable"}}'));
   await load(file("schema.json", ruleFile("pulumi-schema.json")));

@@ -49,7 +49,7 @@ export function withRuleFiles(
   return merged(remaining, files, types);
 }
 
-/** A file replaces the keywords of its families, but never `secret`. A converted one replaces nothing. */
+/** A file replaces the keywords of its families. `secret` counts as in none, and a converted file replaces nothing. */
 export function overriddenRules(
   rules: string,
   files: readonly RuleFileText[],
@@ -64,7 +64,7 @@ export function overriddenRules(
     const families =
       ofWritten
         .get(key)
-        ?.filter((word) => loaded.includes(word))
+        ?.filter((word) => word !== "secret" && loaded.includes(word))
         .map(familyOf) ?? [];
     const isReplaced = (word: string) =>
       word !== "secret" && !loaded.includes(word) && families.includes(familyOf(word));
