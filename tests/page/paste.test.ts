@@ -112,6 +112,12 @@ describe("a paste into a field with the user's text", () => {
     expect(await shown.page.locator(".lost-text").count()).toBe(0);
   });
 
+  test.each(["a: 1", '{"a": 2}'])("replaces %s if a YAML marker would not start a line", async (own) => {
+    await shown.fill("new", own);
+    await shown.paste("---\nb: 2\n");
+    await expect.poll(texts).toEqual([OWN, "---\nb: 2\n"]);
+  });
+
   test.each([
     ["a further YAML document", "a: 1\n", "", "---\nb: 2\n"],
     ["a YAML document between two", "---\na: 1\n", "---\nc: 3", "---\nb: 2\n"],

@@ -67,7 +67,9 @@ function isAtValue(field: TextField): boolean {
 export function isFurtherDocument(field: TextField, text: string): boolean {
   const [before, after] = around(field);
   const isBetweenDocuments = after.trim() === "" || YAML_START.test(after) || before === "";
-  return YAML_START.test(text) && isBetweenDocuments;
+  const beforeMarker = before.slice(-1) + text.slice(0, text.indexOf("---"));
+  const startsLine = beforeMarker === "" || beforeMarker.endsWith("\n");
+  return YAML_START.test(text) && startsLine && isBetweenDocuments;
 }
 
 /** Whether a paste takes the place of all of the field's text, although it is at the cursor. */
