@@ -100,12 +100,13 @@ test.each([
   expect((await host.element().boundingBox())?.width).toBe(740);
 });
 
-test("no control lies over a host's popup", async () => {
+test("no control lies over a host's popup, even with the focus", async () => {
   const popup = '<div id="popup" style="position: fixed; z-index: 1; inset: 0"></div>';
   const host = await hosts.show({ body: popup + slotted(TOPIC, "compact") });
   await host.title().waitFor();
 
   const topmost = await host.page.locator("#options").evaluate((button) => {
+    button.focus();
     const { x, y } = button.getBoundingClientRect();
     return document.elementFromPoint(x + 5, y + 5)?.id;
   });
