@@ -191,7 +191,7 @@ letter case, even under `keys-case-insensitive`.
 
 A key with dots needs its quotes: `config.sasl.login` is a nested property, and `config["sasl.login"]` is one key.
 
-A rule that forces replacement must be able to match. `diff` throws, and no gate on replacements passes, if the rule misses a
+A rule that forces replacement must be able to match. `diff` throws, and no gate that a replacement could fail passes, if the rule misses a
 changed key by a typo or by its quotes, or if its path does not fit a changed value:
 
 | Rule | Value | Write |
