@@ -40,24 +40,29 @@ pub struct CredentialSearch<'s> {
 impl CredentialSearch<'_> {
     /// Returns the JSON of a value with placeholders, or `None` if it needs none. `kind` is that of its name.
     pub fn redacted(&mut self, document: &Document, node: NodeId, kind: NameKind) -> Option<String> {
-        self.value(document, node, kind, 0, &mut |_, _| true)
+        self.value(Cursor::at(document, node), kind, 0)
     }
 
     /// Like [`Self::redacted`], for a value inside `depth` embedded documents.
-    fn value(
-        &mut self,
-        document: &Document,
-        root: NodeId,
-        kind: NameKind,
-        depth: u32,
-        is_selected: ContainerTest,
-    ) -> Option<String> {
+    fn value(&mut self, value: Cursor, kind: NameKind, depth: u32) -> Option<String> {
         // A copy of a secret needs no clue, and neither does a document near the depth limit.
         let needs_clue = self.copies.is_none() && depth < MAX_DEPTH / 2;
-        let clues = needs_clue.then(|| Clues::of(Cursor::at(document, root)));
-        let is_clean = |span, kind: NameKind| {
-            !kind.is_secret() && clues.as_ref().is_some_and(|clues| !clues.are_in(span))
-        };
+        let clues = needs_clue.then(|| Clues::of(value));
+        self.selected_parts(value, kind, depth, clues.as_ref(), &mut |_, _| true)
+    }
+
+    /// The same, but skips the containers that are not selected, and with `clues`, the parts that have none.
+    fn selected_parts(
+        &mut self,
+        value: Cursor,
+        kind: NameKind,
+        depth: u32,
+        clues: Option<&Clues>,
+        is_selected: ContainerTest,
+    ) -> Option<String> {
+        let (document, root) = value.location();
+        let is_clean =
+            |span, kind: NameKind| !kind.is_secret() && clues.is_some_and(|clues| !clues.are_in(span));
 
         let mut edits = Vec::new();
         let mut pending = vec![(root, kind)];
@@ -172,7 +177,7 @@ impl CredentialSearch<'_> {
             return Some((self.replace)(text, NameKind::Related).to_owned());
         }
 
-        match self.value(parsed, parsed.root(), NameKind::Plain, depth + 1, &mut |_, _| true) {
+        match self.value(Cursor::root(parsed), NameKind::Plain, depth + 1) {
             Some(json) => {
                 let words = generated_words(&json).into_iter().map(|word| (word, NameKind::Related));
                 Some(self.replaced(&json, words.collect()))
@@ -200,23 +205,25 @@ impl CredentialSearch<'_> {
 
 /// Lists the credentials in a value, each with the kind of its name.
 pub fn credentials_in(document: &Document, node: NodeId, kind: NameKind) -> Vec<(String, NameKind)> {
-    selected_credentials(document, node, kind, &mut |_, _| true)
+    let value = Cursor::at(document, node);
+    selected_credentials(value, kind, &Clues::of(value), &mut |_, _| true)
 }
 
 /// The same, apart from those in a copy of a value that is already `searched`.
 pub fn unseen_credentials_in<'d>(
     value: Cursor<'d>,
     kind: NameKind,
+    clues: &Clues,
     searched: &mut SearchedValues<'d>,
 ) -> Vec<(String, NameKind)> {
-    let (document, node) = value.location();
-    selected_credentials(document, node, kind, &mut |node, kind| searched.insert(document.raw(node), kind))
+    let (document, _) = value.location();
+    selected_credentials(value, kind, clues, &mut |node, kind| searched.insert(document.raw(node), kind))
 }
 
 fn selected_credentials(
-    document: &Document,
-    node: NodeId,
+    value: Cursor,
     kind: NameKind,
+    clues: &Clues,
     is_selected: ContainerTest,
 ) -> Vec<(String, NameKind)> {
     let mut found = Vec::new();
@@ -224,7 +231,7 @@ fn selected_credentials(
         found.push((credential.to_owned(), kind));
         ""
     };
-    CredentialSearch { copies: None, replace }.value(document, node, kind, 0, is_selected);
+    CredentialSearch { copies: None, replace }.selected_parts(value, kind, 0, Some(clues), is_selected);
     found
 }
 
