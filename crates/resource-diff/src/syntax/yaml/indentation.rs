@@ -9,6 +9,8 @@
 //! two']]
 //! ```
 
+use super::converter::YamlMode;
+
 /// Limits the added spaces to this many for each byte of the input.
 const MAX_GROWTH: usize = 8;
 
@@ -28,14 +30,16 @@ struct Addition {
 }
 
 impl Indented {
-    /// Returns `None` if no line needs more indentation.
-    pub fn new(original: &str) -> Option<Indented> {
+    /// Returns `None` if no line needs more indentation. In a string, only quoted scalars get any: otherwise, a fragment of
+    /// JSON would pass for YAML.
+    pub fn new(original: &str, mode: YamlMode) -> Option<Indented> {
         let mut result = Indented { text: String::new(), additions: Vec::new() };
         let mut lexer = LineLexer::default();
         let mut added = 0;
         for line in original.split_inclusive('\n') {
+            let may_indent = matches!(mode, YamlMode::File(_)) || lexer.quote.is_some();
             let missing = lexer.missing_indentation(line.trim_start_matches('\u{feff}'));
-            if missing > 0 {
+            if may_indent && missing > 0 {
                 result.additions.push(Addition {
                     start: result.text.len(),
                     length: missing,

@@ -33,7 +33,7 @@ fn convert_leniently(text: &str, mode: YamlMode) -> Result<JsonWriter, Problem> 
         Err(problem) if problem.code == Code::YamlSyntax => problem,
         result => return result,
     };
-    let Some(indented) = Indented::new(text) else { return Err(problem) };
+    let Some(indented) = Indented::new(text, mode) else { return Err(problem) };
     let original = |offset| indented.original_offset(offset);
     let mut writer = convert(&indented.text).map_err(|later| {
         let span = later.span.map(|span| Span { start: original(span.start), end: original(span.end) });
