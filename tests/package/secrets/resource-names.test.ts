@@ -179,6 +179,11 @@ test.each([
     expect(printed(withVariables({ [name]: credential }), copyOf(secret))).not.toContain(secret);
 });
 
+test("the copies of a random value are hidden, even if it ends like a host name", () => {
+  const value = "k9x2m4p8q1z7.io";
+  expect(printed(withVariables({ SECRET_X: value }), copyOf(value))).not.toContain(value);
+});
+
 test("the logins in Docker's configuration are hidden", () => {
   const auth = btoa("deploy:hunter2");
   const input = JSON.stringify({ auths: { "registry.example.com": { auth } } });
