@@ -10,7 +10,7 @@ pub const SCHEME_END: &str = "://";
 /// Follows the password in a data source name of Go's MySQL driver, which has no scheme: `app:PASSWORD@tcp(db)/shop`.
 pub const DSN_HOST: &str = "@tcp(";
 
-/// Locates the passwords in such names.
+/// Locates the passwords in the data source names of a text. A reference or a format's `%s` is no password.
 pub fn dsn_passwords(text: &str) -> Vec<Range<usize>> {
     let mut passwords = Vec::new();
     if !json::contains(text, DSN_HOST) {

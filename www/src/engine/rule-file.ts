@@ -49,7 +49,7 @@ export function withRuleFiles(
   return merged(remaining, files, types);
 }
 
-/** A file replaces the keywords of its families. `secret` counts as in none, and a converted file replaces nothing. */
+/** A file replaces the keywords of its families. `secret` neither replaces nor is replaced. A converted file replaces nothing. */
 export function overriddenRules(
   rules: string,
   files: readonly RuleFileText[],

@@ -185,7 +185,7 @@ impl<'o> InstanceMatcher<'_, 'o> {
         }
     }
 
-    /// If a call loses its keys, a member that is alike in all instances comes from the one that the other members identify.
+    /// For a module call that loses its keys. If several instances have an identical member, pairs the one from the instance that moves.
     fn break_ties(&mut self, agreement: &Agreement) {
         for InstanceMember { object, slot, comparison } in &agreement.members {
             let Some(slot) = slot else { continue };

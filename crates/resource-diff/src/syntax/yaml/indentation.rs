@@ -30,8 +30,8 @@ struct Addition {
 }
 
 impl Indented {
-    /// Returns `None` if no line needs more indentation. In a string, only quoted scalars get any: otherwise, a fragment of
-    /// JSON would pass for YAML.
+    /// Returns `None` if no line needs more indentation. For YAML embedded in a string, only quoted scalars are indented,
+    /// because a fragment of JSON would otherwise parse as YAML.
     pub fn new(original: &str, mode: YamlMode) -> Option<Indented> {
         let mut result = Indented { text: String::new(), additions: Vec::new() };
         let mut lexer = LineLexer::default();
