@@ -3,9 +3,10 @@
 //
 // Further arguments are libFuzzer's: the name of a file runs that file alone.
 
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
+import { CASES, caseNames, readCase } from "../../tests/support/cli-cases.ts";
 import { output, root, run, runAsScript, runTool } from "../process.mjs";
 
 const folder = join(root, "target", "fuzz");
@@ -147,15 +148,13 @@ function recordings(name) {
  * @param {string} name
  */
 function cliInputs(name) {
-  const folder = join(root, "tests", "cli", "cases", name);
-  const files = readdirSync(folder);
-  const read = (file) => readFileSync(join(folder, file), "utf8");
-  return JSON.parse(read("cases.json")).map(({ args }) =>
-    args
-      .filter((argument) => files.includes(argument))
-      .map(read)
-      .join("\0"),
-  );
+  const plain = (file) => {
+    const path = join(CASES, name, file);
+    return existsSync(path) && statSync(path).isFile() ? readFileSync(path, "utf8") : [];
+  };
+  return caseNames(name)
+    .map(readCase)
+    .map(({ args, inputs }) => args.flatMap((argument) => inputs[argument] ?? plain(argument)).join("\0"));
 }
 
 /** All cases of a folder of tests/. */

@@ -2,7 +2,8 @@
 // snapshot belongs in the changelog.
 /** @module-tag slow */
 
-import { readdirSync, readFileSync } from "node:fs";
+import { mkdtempDisposableSync, readdirSync, readFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable, Writable } from "node:stream";
 import { expect, test } from "vitest";
@@ -16,7 +17,7 @@ import { reportsOf } from "#package/cli/reports.js";
 import { parseRequest } from "#package/cli/request.js";
 import { combinedRules } from "#package/cli/rule-files.js";
 import { CONDITIONS } from "#package/gate/conditions.js";
-import { CASE_FOLDERS, CASES } from "../support/cli-cases.js";
+import { caseNames, readCase, unpackCase } from "../support/cli-cases.js";
 import { TEMPLATE_PAIRS } from "../support/cloudformation.js";
 import { readPlan } from "../support/corpus.js";
 import { RECORDINGS } from "../support/plan-text.js";
@@ -58,16 +59,16 @@ async function cliCases(): Promise<string[]> {
 
   const lines: string[] = [];
   const previous = process.cwd();
-  try {
-    for (const folder of CASE_FOLDERS) {
-      process.chdir(join(CASES, folder));
-      for (const { id, args } of readJson("cases.json")) {
-        const codes = await codesOfCommand(args).catch(refused);
-        if (codes !== undefined) lines.push(`${codes} ${folder}/${id}`);
-      }
-    }
-  } finally {
-    process.chdir(previous);
+  for (const name of caseNames()) {
+    const each = readCase(name);
+    using directory = mkdtempDisposableSync(join(tmpdir(), "whyreplace-"));
+    unpackCase(each, directory.path);
+
+    process.chdir(directory.path);
+    const codes = await codesOfCommand(each.args)
+      .catch(refused)
+      .finally(() => process.chdir(previous));
+    if (codes !== undefined) lines.push(`${codes} ${name}`);
   }
   return lines;
 }

@@ -1,2 +1,0 @@
-web:
-  !!merge name: web

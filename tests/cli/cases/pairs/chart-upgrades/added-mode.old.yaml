@@ -1,4 +1,0 @@
-apiVersion: example.com/v1
-kind: Mill
-metadata: {name: north}
-volumes: []

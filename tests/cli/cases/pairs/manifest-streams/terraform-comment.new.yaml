@@ -1,3 +1,0 @@
-# image.tag will be replaced by Terraform
-image:
-  tag: b
