@@ -1,7 +1,9 @@
 // @ts-check
 // The entry point of the GitHub Action.
 
-import { runAction } from "./github-action.mjs";
-import { PROCESS_HOST } from "./host.mjs";
+import "./require-node.mjs";
+
+const { runAction } = await import("./github-action.mjs");
+const { PROCESS_HOST } = await import("./host.mjs");
 
 process.exitCode = await runAction(PROCESS_HOST);

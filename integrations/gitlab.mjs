@@ -2,7 +2,9 @@
 // @ts-check
 // The entry point of `whyreplace-gitlab`.
 
-import { runJob } from "./gitlab-job.mjs";
-import { PROCESS_HOST } from "./host.mjs";
+import "./require-node.mjs";
+
+const { runJob } = await import("./gitlab-job.mjs");
+const { PROCESS_HOST } = await import("./host.mjs");
 
 process.exitCode = await runJob(PROCESS_HOST, process.argv.slice(2));
