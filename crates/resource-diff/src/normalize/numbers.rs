@@ -5,6 +5,12 @@ use json_diff::json::{Decimal, Float};
 use json_diff::pulumi_value::Scalar;
 use std::borrow::Cow;
 
+/// Digits with no leading zero.
+pub fn is_natural(text: &str) -> bool {
+    let are_digits = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
+    are_digits && (text == "0" || !text.starts_with('0'))
+}
+
 /// Converts a string that is a JSON integer to a number. Never truncates or accepts extra characters.
 pub fn integer(value: Scalar) -> Scalar {
     numeric(value, Decimal::is_integer)
