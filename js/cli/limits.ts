@@ -2,4 +2,4 @@
 
 export const MAX_MEBIBYTES = 512;
 export const MAX_BYTES = MAX_MEBIBYTES * 1024 * 1024;
-export const MAX_DEPTH = 10_000;
+export const MAX_DEPTH = 1000;

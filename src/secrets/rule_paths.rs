@@ -30,7 +30,7 @@ const ROOT: &str = "$";
 /// Stands for any number of steps.
 const ANY_DEPTH: &str = "**";
 
-/// Bounds the recursion.
+/// Bounds the recursion. A value at this depth is hidden whole if it may hold a match.
 const MAX_DEPTH: usize = 200;
 
 /// Adds a rule for each value in the sides of a resource that a `secret` rule of the user means, but does not match.
@@ -135,11 +135,12 @@ impl PathSearch<'_> {
     }
 
     fn visit(&mut self, value: Cursor, progress: &Progress, path: &mut Vec<Step>) {
-        if self.is_complete(progress) {
+        let is_last = path.len() == MAX_DEPTH;
+        if self.is_complete(progress) || (is_last && has_clue(value.json(), self.clue)) {
             self.found.insert(Path(path.clone()));
             return;
         }
-        if progress.is_empty() || value.is_special() || path.len() == MAX_DEPTH {
+        if progress.is_empty() || value.is_special() || is_last {
             return;
         }
 

@@ -250,7 +250,7 @@ fn schemas_that_refer_to_themselves_in_many_ways_end() {
         let read = read_rules(vec![schema.into_bytes()], None);
         assert_eq!(read.diagnostics[0].code, "rule-file-part");
     }
-    let deep = format!("{}1{}", "{\"type\":\"array\",\"items\":".repeat(5000), "}".repeat(5000));
+    let deep = format!("{}1{}", "{\"type\":\"array\",\"items\":".repeat(990), "}".repeat(990));
     let schema = format!("{{\"name\":\"p\",\"resources\":{{\"r\":{{\"properties\":{{\"x\":{deep}}}}}}}}}");
     assert_eq!(read_rules(vec![schema.into_bytes()], None).diagnostics[0].code, "rule-file-part");
 }

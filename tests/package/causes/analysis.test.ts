@@ -184,7 +184,7 @@ describe("shuffling a plan's resources changes no group, count or cause", { tags
 });
 
 describe("values nested almost to the limit are rendered", () => {
-  const DEPTH = 9_900;
+  const DEPTH = 990;
   const nested = (open: string, leaf: string, close: string, depth = DEPTH) =>
     open.repeat(depth) + leaf + close.repeat(depth);
   const lists = (leaf: string) => nested("[", leaf, "]");
@@ -192,8 +192,8 @@ describe("values nested almost to the limit are rendered", () => {
   const blocks = (leaf: string) => nested('[{"a":', leaf, "}]", DEPTH / 2);
 
   test.each([
-    ["a list that fits a snippet", nested("[", "1", "]", 4_900), '"x"'],
-    ["blocks that fit a snippet", nested('[{"a":', "1", "}]", 1_200), "[]"],
+    ["a list that fits a snippet", lists("1"), '"x"'],
+    ["blocks that fit a snippet", blocks("1"), "[]"],
     ["a type mismatch in lists", lists('"1"'), lists("1")],
     ["a type mismatch in maps", maps('"1"'), maps("1")],
     ["a type mismatch in blocks", blocks('"1"'), blocks("1")],

@@ -59,7 +59,7 @@ const MISTAKES = {
   "a wrapper with a private field": call(SAME, { key: new Wrapper() }),
   "an invalid Date": call(SAME, { key: new Date(Number.NaN) }),
   "a value that JSON lacks": call(SAME, { key: [Number.NaN] }),
-  "too much nesting": call(SAME, nested(10_001)),
+  "too much nesting": call(SAME, nested(1001)),
   "a misspelled path": call({ region: VALUE }, { region: "b" }, { regoin: "immutable" }),
   "a set beside an ignored element": call(
     { a: [1, new Set([1])] },

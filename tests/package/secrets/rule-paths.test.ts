@@ -106,3 +106,12 @@ test("the rule's other keywords keep the written path", () => {
   expect(hiddenIn(report)).toEqual(["t0"]);
   expect(report.counts.ignored).toBe(0);
 });
+
+test.each([150, 200, 998])("a rule that matches by its keys hides a value below %i levels", (levels) => {
+  const deep = (value: string) => `{"a": ${'{"a":'.repeat(levels)}{"pin": "${value}"}${"}".repeat(levels)}}`;
+  for (const old of [deep("s0X"), "{}"]) {
+    const comparison = compare(old, deep("s0Y"), { rules: { "*": { pin: "secret" } } });
+    expect(comparison.verdict.action).toBe("update");
+    expect(JSON.stringify(comparison)).not.toMatch(/s0[XY]/);
+  }
+});

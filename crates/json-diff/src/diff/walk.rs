@@ -572,9 +572,8 @@ mod tests {
     /// Comparing the same bytes at every level would take minutes here.
     #[test]
     fn a_long_text_deep_inside_is_compared_once() {
-        let text = |last: char| {
-            format!("{}\"{}{last}\"{}", "[".repeat(9_000), "x".repeat(1_000_000), "]".repeat(9_000))
-        };
+        let text =
+            |last: char| format!("{}\"{}{last}\"{}", "[".repeat(999), "x".repeat(9_000_000), "]".repeat(999));
         let (old, new) = (document(&text('a')), document(&text('b')));
         assert_eq!(
             find(DocumentRefs { old: &old, new: &new }, Dialect::Json, ListMode::Positions).0.sites.len(),

@@ -71,6 +71,6 @@ pub struct Limits {
 
 impl Default for Limits {
     fn default() -> Self {
-        Limits { depth: 10_000, bytes: 512 * 1024 * 1024 }
+        Limits { depth: 1_000, bytes: 512 * 1024 * 1024 }
     }
 }

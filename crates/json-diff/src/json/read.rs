@@ -336,8 +336,8 @@ mod tests {
         assert_eq!(read_text(&nested(4)).unwrap_err(), Code::TooDeep);
         assert!(read_text("12345678").is_ok());
         assert_eq!(read_text("123456789").unwrap_err(), Code::TooLarge);
-        assert_eq!(parse(&nested(100_000)).unwrap_err().problem.code, Code::TooDeep);
-        assert!(parse(&nested(10_000)).is_ok());
+        assert_eq!(parse(&nested(1_001)).unwrap_err().problem.code, Code::TooDeep);
+        assert!(parse(&nested(1_000)).is_ok());
     }
 
     #[test]

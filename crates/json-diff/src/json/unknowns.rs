@@ -229,7 +229,7 @@ mod tests {
 
     #[test]
     fn deep_trees_end_somewhere() {
-        let text = format!("{}true{}", "{\"a\":".repeat(5_000), "}".repeat(5_000));
+        let text = format!("{}true{}", "{\"a\":".repeat(999), "}".repeat(999));
         let (source, mark) = Source::with_tail(text.clone(), &["\"?\""]);
         let span = Span { start: 0, end: text.len() as u32 };
         let unknown = read_part(&source, span, Limits::default(), NO_MARKS).unwrap();

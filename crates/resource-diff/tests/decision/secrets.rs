@@ -97,7 +97,7 @@ fn a_secret_object_costs_what_its_content_does() {
 
 #[test]
 fn secrets_that_are_nested_too_deeply_to_open_may_have_changed() {
-    let side = |value| format!(r#"{{"a": {}{value}{}}}"#, "{SECRET: ".repeat(4_000), "}".repeat(4_000));
+    let side = |value| format!(r#"{{"a": {}{value}{}}}"#, "{SECRET: ".repeat(990), "}".repeat(990));
     assert_eq!(outcome("{}", &side(1), &side(2)), Outcome::NoOpOrUpdate);
 }
 
