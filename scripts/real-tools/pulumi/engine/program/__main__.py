@@ -2,11 +2,9 @@
 
 import json
 import os
-from typing import Any, TypeVar
+from typing import Any
 
 import pulumi
-
-T = TypeVar("T")
 
 SECRET = "canary"
 # The edits of a reader who follows the report, by resource name.
@@ -14,7 +12,7 @@ EDITS: dict[str, str] = json.loads(os.environ.get("EDITS", "{}"))
 IS_NEW = os.environ["VERSION"] == "new"
 
 
-def pick(old: T, new: T) -> T:
+def pick[T](old: T, new: T) -> T:
     return new if IS_NEW else old
 
 
