@@ -132,7 +132,7 @@ export function randomResource(seed: number, pairCount: number): RandomResource 
     return text.startsWith("{") && !text.includes(UNKNOWN) && chance(0.15) ? { ...side, spec: text } : side;
   }
 
-  // Rules for top-level properties alone produce a different kind of module.
+  // Many providers have rules only for top-level properties.
   const isFlat = chance(0.3);
   const patterns = patternsOf(RESOURCE, "").filter(([path]) => !isFlat || /^\w+$/.test(path));
   const density = pick([0.15, 0.3, 0.6]);

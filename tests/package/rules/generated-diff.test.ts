@@ -178,7 +178,11 @@ const GROUPS = {
       { old: { a: [{ id: 1, ip: 1 }] }, now: { a: [{ id: 2 }] } },
     ]),
   ),
-  provider: [{ name: "immutable" }, { "*": ["immutable", "unique"] }].map((rules) => ({
+  provider: [
+    { name: "immutable" },
+    { "*": ["immutable", "unique"] },
+    { "*": "immutable", "config.__provider": "mutable" },
+  ].map((rules) => ({
     ...verdictCase(rules, {}, PROVIDER_PAIRS),
     expected: PROVIDER_PAIRS.map(() => ({ changes: false, replaces: [], deleteBeforeReplace: false })),
   })),

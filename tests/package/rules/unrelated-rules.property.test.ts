@@ -20,8 +20,15 @@ const PROPERTIES = ["name", "size", "zones", "disks", "tags", "spec"];
 const TRIALS = Array.from({ length: scaled(42) }, (_, seed) => {
   const { rules, options, pairs } = withAcceptedRules(randomResource(seed + 1, 20));
   const kept = PROPERTIES.filter((_, at) => at % 3 === seed % 3);
-  const related = Object.entries(rules).filter(([path]) => [...kept, "*"].some((each) => path.startsWith(each)));
-  return { kept, options, ruleSets: [Object.fromEntries(related), rules], previews: pairs.flatMap(previewsOf) };
+  const related = Object.entries(rules).filter(([path]) =>
+    [...kept, "*"].some((each) => path.startsWith(each)),
+  );
+  return {
+    kept,
+    options,
+    ruleSets: [Object.fromEntries(related), rules],
+    previews: pairs.flatMap(previewsOf),
+  };
 });
 
 /** An edit against each kind of state, and an unedited resource that the service rewrote or changed later. */
