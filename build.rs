@@ -28,12 +28,21 @@ const TABLES: [&str; 13] = [
     "sensitive/terraform.json",
 ];
 
+/// The word lists that become constants, so that no run has to parse them.
+const SECRET_WORDS: &str = "sensitive/words.json";
+
 fn main() -> BuildResult<()> {
     let (data, output) = (Path::new("data"), PathBuf::from(env::var("OUT_DIR")?));
     for table in TABLES {
         println!("cargo::rerun-if-changed=data/{table}");
         minify(&data.join(table), &output.join(table)).map_err(|error| format!("data/{table}: {error}"))?;
     }
+
+    println!("cargo::rerun-if-changed=data/{SECRET_WORDS}");
+    let lists =
+        word_lists(&data.join(SECRET_WORDS)).map_err(|error| format!("data/{SECRET_WORDS}: {error}"))?;
+    fs::write(output.join("secret_words.rs"), lists)?;
+
     let mut knowledge = String::new();
     for directory in KNOWLEDGE_DIRECTORIES {
         println!("cargo::rerun-if-changed=data/{directory}");
@@ -61,6 +70,20 @@ fn json_files(directory: &Path) -> BuildResult<Vec<PathBuf>> {
 fn minify(source: &Path, target: &Path) -> BuildResult<()> {
     fs::create_dir_all(target.parent().ok_or("no output directory")?)?;
     Ok(fs::write(target, serde_json::from_str::<Value>(&fs::read_to_string(source)?)?.to_string())?)
+}
+
+/// Declares each group of words as a Rust constant.
+fn word_lists(file: &Path) -> BuildResult<String> {
+    let mut code = String::new();
+    for (name, group) in serde_json::from_str::<Map<String, Value>>(&fs::read_to_string(file)?)? {
+        if group["reason"].as_str().is_none_or(str::is_empty) {
+            return Err(format!("{name} has no `reason`").into());
+        }
+
+        let words: Vec<String> = serde_json::from_value(group["words"].clone())?;
+        writeln!(code, "pub const {name}: &[&str] = &{words:?};")?;
+    }
+    Ok(code)
 }
 
 /// Appends one `types<TAB>JSON` line per entry, so that the core parses only the entries that it needs.

@@ -14,6 +14,7 @@
 mod addresses;
 mod credentials;
 mod guesses;
+mod lists;
 mod masking;
 mod memo;
 mod names;

@@ -6,6 +6,7 @@
 //! ```
 
 use super::credentials::{generated_words, is_distinctive};
+use super::lists;
 use super::scalar_text::scalar_text;
 use crate::model::ATTRIBUTES;
 use json_diff::json::Needles;
@@ -17,22 +18,6 @@ const CALLS: Needles = Needles::new(&[("ImportValue", 6), ("\"Ref\"", 1)]);
 
 /// The endings of attributes such as `function_name`, which name a resource if its type ends with the rest.
 const NAME_ENDINGS: [&str; 3] = ["name", "id", "identifier"];
-
-/// The attributes in which the `random` provider returns its value, in Terraform and in Pulumi.
-const RANDOM_OUTPUTS: [&str; 12] = [
-    "id",
-    "result",
-    "hex",
-    "dec",
-    "base64",
-    "b64",
-    "b64_std",
-    "b64Std",
-    "b64_url",
-    "b64Url",
-    "bcrypt_hash",
-    "bcryptHash",
-];
 
 #[derive(Clone, Debug, Default)]
 pub struct ResourceNames {
@@ -139,6 +124,6 @@ pub fn is_random(r#type: &str) -> bool {
 
 /// Its value in each encoding, from its attributes or only its ID. A `random_password` has the ID `none`.
 pub fn random_values(attributes: Cursor) -> Vec<String> {
-    let outputs = RANDOM_OUTPUTS.iter().filter_map(|name| attributes.get(name)).chain([attributes]);
+    let outputs = lists::RANDOM_OUTPUTS.iter().filter_map(|name| attributes.get(name)).chain([attributes]);
     outputs.filter_map(scalar_text).filter(|value| value != "none").collect()
 }

@@ -202,7 +202,7 @@ impl SecretPlace<'_> {
         if *kind == ObjectKind::Secret && (is_data || is_data_member) {
             return Some(SecretEvidence::Declared);
         }
-        if is_hidden_parent(key) && *section >= NameKind::Related {
+        if is_hidden_parent(key) && section.suspects_any_value() {
             return Some(SecretEvidence::Named(*section));
         }
 

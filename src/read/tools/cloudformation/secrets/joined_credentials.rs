@@ -58,7 +58,7 @@ fn add_credentials(parts: &[Expr], found: &mut Vec<Expr>) {
 fn credential_words(text: &str) -> Vec<Range<usize>> {
     let mut words = Vec::new();
     for (Range { start, end }, kind) in credentials(text) {
-        if kind >= NameKind::Header {
+        if kind.is_strong() {
             words.extend(first_word(&text[start..end]).map(|word| start + word.start..start + word.end));
         }
     }
