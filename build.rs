@@ -72,7 +72,7 @@ fn minify(source: &Path, target: &Path) -> BuildResult<()> {
     Ok(fs::write(target, serde_json::from_str::<Value>(&fs::read_to_string(source)?)?.to_string())?)
 }
 
-/// Declares each group of words as a Rust constant.
+/// Declares each group of words, or of pairs of words, as a Rust constant.
 fn word_lists(file: &Path) -> BuildResult<String> {
     let mut code = String::new();
     for (name, group) in serde_json::from_str::<Map<String, Value>>(&fs::read_to_string(file)?)? {
@@ -80,8 +80,9 @@ fn word_lists(file: &Path) -> BuildResult<String> {
             return Err(format!("{name} has no `reason`").into());
         }
 
-        let words: Vec<String> = serde_json::from_value(group["words"].clone())?;
-        writeln!(code, "pub const {name}: &[&str] = &{words:?};")?;
+        let words = &group["words"];
+        let element = if words[0].is_array() { "[&str; 2]" } else { "&str" };
+        writeln!(code, "pub const {name}: &[{element}] = &{words};")?;
     }
     Ok(code)
 }

@@ -6,28 +6,41 @@ use json_diff::json;
 use std::ops::Range;
 
 pub const SCHEME_END: &str = "://";
+pub const LOGIN_END: &str = "@";
 
-/// Follows the password in a data source name of Go's MySQL driver, which has no scheme: `app:PASSWORD@tcp(db)/shop`.
-pub const DSN_HOST: &str = "@tcp(";
-
-/// Locates the passwords in the data source names of a text. A reference or a format's `%s` is no password.
+/// Locates the passwords in data source names, which have no scheme: `user:password@SERVER/database`.
+/// A reference or a format's `%s` is no password.
 pub fn dsn_passwords(text: &str) -> Vec<Range<usize>> {
-    let mut passwords = Vec::new();
-    if !json::contains(text, DSN_HOST) {
-        return passwords;
-    }
-
-    let mut start = 0;
-    for (end, _) in text.match_indices(DSN_HOST) {
-        let login = text[start..end].rsplit([' ', '\t', '\n', '"', '\'']).next().unwrap_or_default();
-        let login = login.rsplit(SCHEME_END).next().unwrap_or_default();
+    let (mut passwords, mut start) = (Vec::<Range<usize>>::new(), 0);
+    for (end, _) in text.match_indices(LOGIN_END).filter(|(at, _)| starts_with_server(&text[at + 1..])) {
+        let word = text[start..end].rsplit([' ', '\t', '\n', '"', '\'']).next().unwrap_or_default();
+        let login = word.rsplit(SCHEME_END).next().unwrap_or_default();
         let password = login.split_once(':').map_or("", |(_, password)| password);
-        if !password.is_empty() && password != "%s" && !is_reference(password) {
+
+        // If one word has another server after `@/`, those two characters were part of its password.
+        let is_rest = word.starts_with("@/") && word.len() == end - start;
+        if is_rest && let Some(last) = passwords.last_mut().filter(|last| last.end == start) {
+            last.end = end;
+        } else if !password.is_empty() && password != "%s" && !is_reference(password) {
             passwords.push(end - password.len()..end);
         }
         start = end;
     }
     passwords
+}
+
+/// Recognizes `host:port/`, and `[protocol[(address)]]/` as in Go's MySQL driver. A program may register any protocol. Without
+/// an address, only Go's own count, because `ci.yml@refs/heads` has that form too.
+fn starts_with_server(text: &str) -> bool {
+    let rest = text.trim_start_matches(|each: char| each.is_ascii_alphanumeric() || "-_.".contains(each));
+    let is_built_in = matches!(&text[..text.len() - rest.len()], "tcp" | "tcp4" | "tcp6" | "unix");
+    let is_in_address = |each: char| !") '\"\n@".contains(each);
+    match rest.as_bytes() {
+        [b'/', ..] => is_built_in || rest.len() == text.len(),
+        [b'(', ..] => is_built_in || rest.trim_start_matches(is_in_address).starts_with(")/"),
+        [b':', b'0'..=b'9', ..] => rest[1..].trim_start_matches(char::is_numeric).starts_with('/'),
+        _ => false,
+    }
 }
 
 /// Locates the passwords in URLs, which may contain unescaped delimiters, and the keys of Slack webhooks. The ranges are in order.
@@ -185,6 +198,13 @@ mod tests {
         let text = r#"A=app:p@ss:1@tcp(db)/a {"b":"root:two@tcp(db)/b"} app@tcp(db) app:$PW@tcp(db) "%s:%s@tcp(%s)""#;
         let found: Vec<&str> = dsn_passwords(text).into_iter().map(|range| &text[range]).collect();
         assert_eq!(found, ["p@ss:1", "two"]);
+    }
+
+    #[test]
+    fn each_password_of_a_word_is_found_whole() {
+        let text = "a:p@/ss@tcp(db)/a,b:two@unix(/run/db)/b c:three@/c d:four@/d";
+        let found: Vec<&str> = dsn_passwords(text).into_iter().map(|range| &text[range]).collect();
+        assert_eq!(found, ["p@/ss", "two", "three", "four"]);
     }
 
     proptest! {

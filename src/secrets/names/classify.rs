@@ -26,21 +26,18 @@ impl NameKind {
         if !may_mention_secret(name) {
             return NameKind::Plain;
         }
-        KINDS.with(|kinds| {
-            kinds.get(name).unwrap_or_else(|| {
-                let kind = classify(name);
-                kinds.insert(name, kind);
-                kind
-            })
+
+        KINDS.with(|kinds| kinds.get(name)).unwrap_or_else(|| {
+            let kind = classify(name);
+            KINDS.with(|kinds| kinds.insert(name, kind));
+            kind
         })
     }
 
     /// The kind of the value that a variable or an option with this name gets.
     pub fn of_variable(name: &str) -> NameKind {
-        match NameKind::of(name) {
-            NameKind::Mechanism => NameKind::Related,
-            kind => kind,
-        }
+        let kind = NameKind::of(name);
+        if kind == NameKind::Mechanism { NameKind::Related } else { kind }
     }
 }
 
@@ -220,6 +217,18 @@ fn is_path_through_mechanism(name: &str) -> bool {
 /// Whether a name alone suggests a secret.
 pub fn is_secret_name(name: &str) -> bool {
     NameKind::of(name).is_secret()
+}
+
+/// Whether a `random` resource with this name generates a secret: `secret_key_base` and `app_key` do, but `secret_suffix` does
+/// not. Its value is random, so its name counts like that of an environment variable.
+pub fn names_generated_secret(name: &str) -> bool {
+    let words = words(name);
+    let after_description = words.rsplit(|word| is_describing_word(word)).next().unwrap_or_default();
+    match NameKind::of(&words.join("_").to_ascii_uppercase()) {
+        NameKind::Credential | NameKind::Qualified => true,
+        NameKind::Related => has_stem(&after_description.concat()),
+        _ => false,
+    }
 }
 
 /// Whether a key names the user, database, host or port of a connection, and mentions no credential.

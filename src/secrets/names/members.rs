@@ -24,19 +24,20 @@ impl NameKind {
         if may_hide_path && name.ends_with(".$") { NameKind::Evaluated } else { kind }
     }
 
-    /// The same for a member whose value is not evaluated. The first step that applies decides.
+    /// The same, if its value is not evaluated. The first step that applies decides. Each comment is an example.
     fn literal_member(self, name: &str) -> NameKind {
         let own = NameKind::of(name);
         let says_little = matches!(own, NameKind::Plain | NameKind::QualifiedKey);
-        let inherits = self.is_secret() && says_little && !is_describing_member(name);
+        let describes_parent = || lists::DESCRIBING_MEMBERS.contains(&words(name).concat().as_str());
+        let inherits = self.is_secret() && says_little && !describes_parent();
 
         match self {
-            NameKind::Data => self,                                       // stringData.user
-            _ if is_branches_key(name) => self,                           // password.${If(IsProd)}
-            NameKind::Reference if name == "secret" => NameKind::Setting, // secretKeyRef.secret
-            NameKind::Header | NameKind::QualifiedKey | NameKind::Identifier => own, // authorization.mode
+            NameKind::Data => self,                                            // stringData.user
+            _ if is_branches_key(name) => self,                                // password.${If(IsProd)}
+            NameKind::Reference if name == "secret" => NameKind::Setting,      // secretKeyRef.secret
+            _ if self == NameKind::Header || self.needs_random_value() => own, // authorization.mode
             _ if own.is_mechanism() && self.suspects_any_value() => NameKind::Related, // secrets.secretInit
-            _ if !inherits => own,                                        // secrets.name, secrets.password
+            _ if !inherits => own, // secrets.name, secrets.password
             _ if self.is_mechanism() && !may_name_content(name) => NameKind::MechanismSetting, // secretInit.user
             _ => NameKind::Related,                                                            // secrets.user
         }
@@ -90,10 +91,6 @@ impl NameKind {
 /// says nothing about their values. A variable's name can be a whole call, whose branches then count.
 fn is_branches_key(name: &str) -> bool {
     name.starts_with("${If(") && !name.contains(',')
-}
-
-fn is_describing_member(name: &str) -> bool {
-    lists::DESCRIBING_MEMBERS.contains(&words(name).concat().as_str())
 }
 
 /// Whether a member of a mechanism may hold a secret under a name that does not say so.

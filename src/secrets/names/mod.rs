@@ -12,7 +12,9 @@ mod members;
 mod shapes;
 mod values;
 
-pub use classify::{is_connection_setting, is_secret_name, may_mention_secret, mentions_password};
+pub use classify::{
+    is_connection_setting, is_secret_name, may_mention_secret, mentions_password, names_generated_secret,
+};
 pub use kind::NameKind;
 pub use members::{
     is_name_of_value, is_secret_data, is_secure_type, is_value_of_secret, is_variable_name,

@@ -6,9 +6,10 @@ use crate::secrets::lists;
 /// A word with both letters and digits may be generated from this length on.
 const MIN_MIXED_WORD: usize = 8;
 
-/// The limits beyond which a part of a setting's value may be generated.
+/// The limits beyond which a part of a setting's value or of a path may be generated.
 const MAX_SETTING_WORD: usize = 15;
 const MAX_SETTING_DIGITS: usize = 5;
+const MAX_ALGORITHM_DIGITS: usize = 4;
 const MAX_UNIT: usize = 2;
 const MAX_ABBREVIATION: usize = 3;
 
@@ -26,11 +27,6 @@ const ACCOUNT_DIGITS: [usize; 2] = [6, AWS_ACCOUNT_DIGITS];
 /// The longest extension of a file name.
 const MAX_EXTENSION: usize = 4;
 
-const MAX_ALGORITHM_DIGITS: usize = 4;
-
-/// A longer word in a path may be a key.
-const MAX_PATH_WORD: usize = 15;
-
 /// Whether a value is no credential, even under the name `password`.
 pub fn is_public_value(value: &str) -> bool {
     let is_setting = lists::SETTING_VALUES.iter().any(|word| value.eq_ignore_ascii_case(word));
@@ -41,7 +37,7 @@ pub fn is_public_value(value: &str) -> bool {
 fn is_file_path(value: &str) -> bool {
     let extension = value.rsplit_once('/').and_then(|(_, file)| file.rsplit_once('.'));
     let is_word = |word: &str| {
-        word.len() <= MAX_PATH_WORD && word.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9'))
+        word.len() <= MAX_SETTING_WORD && word.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9'))
     };
     extension.is_some_and(|(_, extension)| extension.starts_with(|first: char| first.is_ascii_lowercase()))
         && value.split(['/', '.', '-', '_']).all(is_word)
@@ -49,9 +45,8 @@ fn is_file_path(value: &str) -> bool {
 
 /// The object key of a CDK asset: the SHA-256 hash of a file, and its extension.
 fn is_asset_key(value: &str) -> bool {
-    value
-        .split_once('.')
-        .is_some_and(|(hash, extension)| is_asset_hash(hash) && lists::ASSET_EXTENSIONS.contains(&extension))
+    let Some((hash, extension)) = value.split_once('.') else { return false };
+    is_asset_hash(hash) && lists::ASSET_EXTENSIONS.contains(&extension)
 }
 
 /// Recognizes `$TOKEN`, `${var.token}`, `{{ .token }}`, `$(command)`, `<token>`, an ARN and the like.
@@ -186,8 +181,7 @@ pub fn is_algorithm(value: &str) -> bool {
     let mut parts = value.split(|each: char| each.is_ascii_digit() || "-_".contains(each));
     value.starts_with(|first: char| first.is_ascii_alphabetic())
         && value.bytes().filter(u8::is_ascii_digit).count() <= MAX_ALGORITHM_DIGITS
-        && parts
-            .all(|part| part.is_empty() || lists::ALGORITHMS.contains(&part.to_ascii_lowercase().as_str()))
+        && parts.all(|part| part.is_empty() || lists::ALGORITHMS.contains(&&*part.to_ascii_lowercase()))
 }
 
 /// Removes an account or project number, as in `logs-123456789012` and `shop-481516`.

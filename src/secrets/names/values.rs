@@ -36,15 +36,12 @@ pub fn is_ordinary_value(value: &str, kind: NameKind) -> bool {
 /// Whether a member is public even if it is hidden for its name or its parent's: `tenant_id: …` or `secretKey: DATABASE_URL`.
 pub fn is_public_member(name: &str, value: Cursor) -> bool {
     if matches!(name, "secret" | "secretKey") {
-        return value.str().is_some_and(|text| is_upper_snake_case(&text));
+        let is_upper_case = |text: &str| text.bytes().all(|byte| byte.is_ascii_uppercase() || byte == b'_');
+        return value.str().is_some_and(|text| text.contains('_') && is_upper_case(&text));
     }
     matches!(name.as_bytes(), [_, .., b'i' | b'I', b'd' | b'D'])
         && matches!(&words(name)[..], [.., owner, last] if last == "id" && lists::ID_OWNERS.contains(&owner.as_str()))
         && NameKind::of(name) == NameKind::Plain
-}
-
-fn is_upper_snake_case(value: &str) -> bool {
-    value.contains('_') && value.bytes().all(|byte| byte.is_ascii_uppercase() || byte == b'_')
 }
 
 /// The attribute that is marked only because the provider marks every such value: that of an unencrypted parameter with no sign of a

@@ -115,6 +115,11 @@ describe("a random resource with a credential's name", () => {
     ["random_id.db_password", { id: "mk_Qew", b64_url: "mk_Qew", hex: "9a4fd07b", dec: "2588921979" }],
     ["module.a.random_uuid.api_key", { id: "7c9e6679-7425-40de-944b-e07fc1f90ae7" }],
     ["random_id.db_password_billing", { hex: "9a4fd07b" }],
+    ["random_id.secret_key_base", { id: "mk_Qew", hex: "9a4fd07b" }],
+    ["random_id.secret_value", { hex: "9a4fd07b" }],
+    ["random_id.vault_token_string", { hex: "9a4fd07b" }],
+    ["random_id.app_key", { hex: "9a4fd07b" }],
+    ["random_id.smtp_pass_billing", { hex: "9a4fd07b" }],
     ["random_pet.passphrase", { id: "vocal-mule" }],
     ["random_integer.token", { id: "481516", result: 481516 }],
   ])("is hidden if %s is destroyed", (address, values) => {
@@ -122,6 +127,13 @@ describe("a random resource with a credential's name", () => {
     expect(Object.values(values).filter((value) => text.includes(String(value)))).toEqual([]);
     expect(text).toContain("shop");
   });
+
+  test.each(["secret_suffix", "secrets_bucket_logs", "token_name", "kms_key", "key_vault", "secretsmanager"])(
+    "is printed if it is named %s",
+    (name) => {
+      expect(printed(change(`random_id.${name}`, { hex: "9a4fd07b" }, null))).toContain("9a4fd07b");
+    },
+  );
 
   test("is hidden in a Pulumi preview", () => {
     const step = (name: string) => {
