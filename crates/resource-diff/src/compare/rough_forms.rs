@@ -14,7 +14,7 @@
 use super::lists::counting_members;
 use crate::engine_keys::is_record;
 use crate::normalize::{self, NormalValue};
-use crate::rules::{EqualityWord, RuleState, Rules, Scope, Word};
+use crate::rules::{EqualityWord, RuleState, Rules, Scope, Word, has_equality};
 use json_diff::json::{Document, Float, NodeId, NodeKind, hash_bytes};
 use json_diff::kinds::Dialect;
 use json_diff::path_set::ReachedStep;
@@ -62,21 +62,24 @@ fn shared_state(rules: &Rules, list: &RuleState, index: i64) -> Option<RuleState
     (shared.level() == widest.level()).then_some(shared)
 }
 
-/// Whether a keyword could make two values with different hashes match.
+/// Whether a keyword could make two values match that are both set, and have different hashes.
 fn may_be_excused(rules: &Rules, state: &RuleState) -> bool {
-    let excuses_edits = |word| {
-        use Scope::{AllowExtra, BackendDefault, Computed, IgnoreKeys, Secret};
-        matches!(word, Word::Scope(scope) if ![AllowExtra, BackendDefault, Computed, IgnoreKeys, Secret].contains(&scope))
-    };
-    let is_unpredictable = |word| match word {
-        Word::Equality(EqualityWord::Set) | Word::Scope(Scope::Secret) => false,
-        Word::Equality(equality) => !equality.is_canonical() || !equality.is_of_scalars(),
-        word => matches!(word, Word::Scope(_)),
-    };
-
     let scope = state.resolved.scope.as_ref();
     scope.is_some_and(|(rule, _)| rule.words.iter().any(|term| excuses_edits(term.word)))
-        || rules.have_below(state.level(), is_unpredictable)
+        || rules.have_below(state.level(), excuses_edits)
+}
+
+/// A keyword does not if it only has a canonical form, or only concerns a missing or empty value.
+fn excuses_edits(word: Word) -> bool {
+    use EqualityWord::{Default, EmptyIsMissing, NullIsMissing, OneOrMany, Set};
+    use Scope::{AllowExtra, BackendDefault, Computed, IgnoreKeys, Optional, Secret};
+
+    match word {
+        Word::Equality(Default | EmptyIsMissing | NullIsMissing | OneOrMany | Set)
+        | Word::Scope(AllowExtra | BackendDefault | Computed | IgnoreKeys | Optional | Secret) => false,
+        Word::Equality(equality) => !equality.is_canonical() || !equality.is_of_scalars(),
+        word => matches!(word, Word::Scope(_)),
+    }
 }
 
 /// Hashes a scalar, or a list of scalars in any order. `None` for any other value, and for an empty one.
@@ -89,23 +92,30 @@ fn value_hash(rules: &Rules, state: &RuleState, document: &Document, node: NodeI
     }
 
     (0..).zip(document.elements(node)).try_fold(0, |sum: u32, (index, element)| {
-        Some(sum.wrapping_add(scalar_hash(&shared_state(rules, state, index)?, document, element)?))
+        // An element's own scope can excuse that only one list has it.
+        let state = shared_state(rules, state, index)?;
+        if matches!(state.resolved.scope, Some((_, true))) {
+            return None;
+        }
+        Some(sum.wrapping_add(scalar_hash(&state, document, element)?))
     })
 }
 
 /// A service may convert a type, and Pulumi rounds to a double, so `"3"`, `3` and `3.0` have one hash.
 fn scalar_hash(state: &RuleState, document: &Document, node: NodeId) -> Option<u32> {
-    let value = NormalValue::Scalar(Scalar::at(document, node)?);
-    let NormalValue::Scalar(scalar) = normalize::canonical(state.resolved.equalities(), value).ok()? else {
+    let terms = state.resolved.equalities();
+    if normalize::is_empty(document, node) || has_equality(terms, EqualityWord::OneOrMany) {
         return None;
-    };
+    }
 
+    let value = NormalValue::Scalar(Scalar::at(document, node)?);
+    let NormalValue::Scalar(scalar) = normalize::canonical(terms, value).ok()? else { return None };
     if let Some(number) = scalar.numeric() {
         return Some(hash_bytes(number.rounded(Float::DOUBLE)?.normal().as_bytes()));
     }
     match scalar {
         Scalar::Boolean(value) => Some(hash_bytes(value.to_string().as_bytes())),
-        Scalar::Text(content) => Some(hash_bytes(&content)),
+        Scalar::Text(content) if !content.is_empty() => Some(hash_bytes(&content)),
         _ => None,
     }
 }
