@@ -41,13 +41,15 @@ pub struct BothSides {
 /// Terraform's `change` object is read as a plan instead, because its sides would lose their marks.
 pub fn split_sides(input: Vec<u8>) -> Option<BothSides> {
     let text = std::str::from_utf8(&input).unwrap_or_default();
-    let written = labeled_sides(text).or_else(|| logged_sides(text)).map(|[old, new]| BothSides {
-        old: old.to_owned(),
-        new: new.to_owned(),
-        r#type: None,
-        has_old_inputs: false,
-    });
-    members_of(input).or_else(|| written.filter(BothSides::are_resources))
+    let labeled = labeled_sides(text).and_then(BothSides::written);
+    let logged = logged_sides(text).and_then(BothSides::written);
+    let members = members_of(input);
+
+    // Two printed objects after `old:` and `new:` are valid YAML too, but that reads Python's `None` as a string.
+    match logged {
+        Some(logged) => Some(BothSides { r#type: members.and_then(|sides| sides.r#type), ..logged }),
+        None => members.or(labeled),
+    }
 }
 
 /// A plan can contain two objects too, so they count only if the text is read as a log.
@@ -57,6 +59,13 @@ fn logged_sides(text: &str) -> Option<[&str; 2]> {
 }
 
 impl BothSides {
+    /// Two resources as they are written.
+    fn written([old, new]: [&str; 2]) -> Option<BothSides> {
+        let sides =
+            BothSides { old: old.to_owned(), new: new.to_owned(), r#type: None, has_old_inputs: false };
+        sides.are_resources().then_some(sides)
+    }
+
     /// Templates and states hold many resources, whose deletion a comparison of two documents would miss.
     fn are_resources(&self) -> bool {
         [&self.old, &self.new]
