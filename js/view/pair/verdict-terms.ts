@@ -69,14 +69,14 @@ export const VERDICTS: Record<PredictedVerdict, VerdictTerms> = {
   "likely-no-change": {
     rank: 7,
     label: "NO CHANGE",
-    counted: "unaffected",
+    counted: "unchanged",
     effect: { kind: "no-op", text: "Likely no change" },
     isLikely: true,
   },
   "no-change": {
     rank: 7,
     label: "NO CHANGE",
-    counted: "unaffected",
+    counted: "unchanged",
     effect: { kind: "no-op", text: "No change" },
   },
 };
