@@ -19,7 +19,8 @@ pub use equivalence::{KnownValue, is_generated_value, is_masked_by_service, is_p
 pub use explain::{Assessment, SideLabels, identifying_member};
 pub use review::{
     AssessedDifference, DisplayContext, ExplainedDecision, FindingFilter, ProviderAnswers, ReviewCache,
-    ReviewedResource, RowFacts, clear_member_order, remote_diagnostics, secret_paths, with_unknown_members,
+    ReviewedResource, RowFacts, clear_member_order, note_lost_quotes, remote_diagnostics, secret_paths,
+    with_unknown_members,
 };
 pub use verdict::{
     Documents, EarlierSecrets, NewIs, PairRules, PlanMetadata, PlanRules, ReadRules, ResourceDecision,

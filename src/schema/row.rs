@@ -41,6 +41,10 @@ pub struct DiffRow {
     pub cause: Cause,
     pub really_changes: ReallyChanges,
     pub evidence: Option<Evidence>,
+    /// Present if missing quotes would explain the change. It is a hint, and says nothing about equivalence.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub note: Option<String>,
     pub forces_replace: bool,
     /// Whether the new value is unknown only because the provider computes it.
     pub computed: bool,
@@ -153,6 +157,7 @@ impl DiffRow {
             cause: if is_masked { Cause::Masked } else { Cause::Real },
             really_changes: if is_masked { ReallyChanges::Unknown } else { ReallyChanges::No },
             evidence: None,
+            note: None,
             forces_replace: false,
             computed: false,
             context: None,

@@ -394,7 +394,7 @@ const TRIGGERS = [
     name,
     before: { ...TRIGGERED, ...places },
     edit: RETYPED,
-    advice: /the type of `var\.round`, restore it/,
+    advice: /the type of `var\.round` has changed, restore it/,
     never: /replace_triggered_by/,
   })),
   ...Object.entries({

@@ -29,7 +29,7 @@ const undo = (_, context) =>
 /** @type {[sentence: string, edit: Edit][]} */
 const EDITS = [
   [
-    `If you changed the type of ${PLACE}, restore it`,
+    `If the type of ${PLACE} has changed, restore it`,
     (groups, context) =>
       editedPlaces(context).includes(placeOf(groups))
         ? { [placeOf(groups)]: context.before[placeOf(groups)] ?? null }

@@ -11,6 +11,7 @@ mod lossy_update;
 mod ordinary;
 mod plan_advice;
 mod rank;
+mod references;
 mod related_changes;
 mod review;
 mod rules;

@@ -24,4 +24,4 @@ pub use differences::AssessedDifference;
 pub use explained_decision::{DisplayContext, ExplainedDecision, secret_paths};
 pub use findings::FindingFilter;
 pub use resource::{ReviewCache, ReviewedResource};
-pub use rows::{RowFacts, clear_member_order, with_unknown_members};
+pub use rows::{RowFacts, clear_member_order, note_lost_quotes, with_unknown_members};

@@ -106,7 +106,7 @@ function followed(fixes, { path, before, after }) {
   if (before.isSpaced) setup.isSpaced = fixes.some(({ text }) => text.includes("that builds the string"));
 
   for (const { summary } of fixes.filter((fix) => hclOf(fix) === "")) {
-    if (summary.startsWith("If you changed the type of"))
+    if (summary.startsWith("If the type of"))
       Object.assign(setup, { value: before.value, type: before.type });
 
     const [, target, word] = /^Write (.+?) as an? (string|number|Boolean)\b/.exec(summary) ?? [];

@@ -2,14 +2,15 @@
 
 use crate::model::markers::remove_markers;
 use crate::model::{ResourceChange, Section};
-use crate::plan::trace::ReviewedPlan;
 use crate::plan::trace::analysis::weak_evidence::is_uncompared;
 use crate::plan::trace::id::ChangeId;
 use crate::plan::trace::values::computed::{is_computed, is_computed_block};
 use crate::plan::trace::values::own_name::name_path;
+use crate::plan::trace::{CausalAttribute, ReviewedPlan};
 use crate::read::excerpt::only_reorders;
 use crate::resource::{
-    AssessedDifference, ReviewedResource, RowFacts, clear_member_order, limits, visible_part,
+    AssessedDifference, ReviewedResource, RowFacts, clear_member_order, limits, note_lost_quotes,
+    visible_part,
 };
 use crate::schema::{
     Action, AddressMove, Cause, ChangeKind, Classification, DiffRow, Event, ReallyChanges, RowMark,
@@ -18,10 +19,11 @@ use crate::schema::{
 use crate::secrets::NameKind;
 use indexmap::{IndexMap, IndexSet};
 use json_diff::json::{Limits, quoted};
-use json_diff::path::{Path, PathSyntax, Step};
+use json_diff::path::{Path, PathSyntax, Step, covers};
 use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value;
 use resource_diff::syntax::cursor::Cursor;
+use std::cell::LazyCell;
 
 impl ReviewedPlan {
     pub fn rows(&self, id: ChangeId) -> Vec<DiffRow> {
@@ -50,6 +52,7 @@ impl ReviewedPlan {
             rows.extend(whole_map_row(&reviewed));
         }
         self.shorten_rows(id, &mut rows);
+        self.note_lost_quotes(id, &mut rows);
         rows.iter_mut().for_each(clear_member_order);
         label_reordered_hunks(change, &reviewed, &mut rows);
         mark_rows(change, &mut rows);
@@ -69,6 +72,28 @@ impl ReviewedPlan {
             rows.extend(provider_row(change, &reviewed));
         }
         rows
+    }
+
+    /// A value that drifted gets no note, because the service changed it, as by an upgrade from 16.1 to 16.10.
+    fn note_lost_quotes(&self, id: ChangeId, rows: &mut [DiffRow]) {
+        if self.changes()[id].section == Section::Drift {
+            return;
+        }
+
+        let drifted = LazyCell::new(|| self.drifted_paths(id));
+        for row in rows {
+            note_lost_quotes(row);
+            let value = row.within.as_ref().unwrap_or(&row.path);
+            row.note.take_if(|_| drifted.iter().any(|path| covers(path, value) || covers(value, path)));
+        }
+    }
+
+    /// The paths whose drift the plan lists, or shows by an unchanged input.
+    fn drifted_paths(&self, id: ChangeId) -> Vec<String> {
+        let drift = self.drift_of(&self.changes()[id]).and_then(|drift| self.resource(drift));
+        let listed = drift.iter().flat_map(|drift| drift.differences()).map(|each| &each.path);
+        let reverted = self.causal_attributes(id).iter().filter(|each| each.reverts_drift);
+        listed.chain(reverted.map(CausalAttribute::path)).map(Path::to_string).collect()
     }
 
     /// The object's name attribute, unless it is masked. An ID is never used, because it can be a secret.
@@ -223,6 +248,7 @@ fn valueless_row(path: String) -> DiffRow {
         cause: Cause::WriteOnly,
         really_changes: ReallyChanges::Unknown,
         evidence: None,
+        note: None,
         forces_replace: false,
         computed: false,
         context: None,

@@ -91,7 +91,7 @@ pub fn finding(
         }
         _ => format!(
             "`{name}` is marked as changed, but both values look identical. The difference may be one that \
-             the plan does not record, such as list versus set."
+             JSON cannot show, such as list versus set."
         ),
     };
     Finding { old, new, ..assessed.finding(message) }

@@ -7,6 +7,7 @@ mod container_defaults;
 mod labels;
 mod list_rows;
 mod lists;
+mod lost_quotes;
 mod opened;
 mod origins;
 mod plain_settings;
@@ -30,6 +31,7 @@ use json_diff::sort::Gather;
 pub use labels::SiblingCache;
 use labels::{Labeler, PathLabel, ancestry};
 use lists::is_rematched_list;
+pub use lost_quotes::note_lost_quotes;
 pub use policy_lists::clear_member_order;
 use policy_lists::{as_policy_lists, is_in_statement};
 use resource_diff::compare::Differences;
@@ -68,6 +70,7 @@ impl ReviewedResource {
 
         for (id, row) in (0..).zip(&mut rows) {
             row.id = Some(id);
+            note_lost_quotes(row);
         }
         rows
     }
@@ -438,6 +441,7 @@ fn row_of(
         cause: difference.cause,
         really_changes: difference.really_changes(),
         evidence: difference.assessment.evidence.clone(),
+        note: None,
         forces_replace: difference.forces_replace,
         computed: (is_unknown || difference.consequence.is_some()) && (facts.is_computed)(difference),
         context: label.context(&|| {
