@@ -56,6 +56,13 @@ const MISTAKES = {
   "no type": withOptions({ rules: { topic: {} } }),
   "a type without an entry": withOptions({ type: "constructor", rules: { "*": {}, topic: {} } }),
   "hidden state": call(SAME, { key: new Redacted() }),
+  "a secret that was stored as JSON": call(JSON.parse(JSON.stringify(login("a", VALUE))), login("a", VALUE)),
+  "a stored mask whose secret the service has": call(
+    { key: "[secret]" },
+    { key: secret(VALUE) },
+    { key: "immutable" },
+    { oldIs: undefined, live: SAME },
+  ),
   "a wrapper with a private field": call(SAME, { key: new Wrapper() }),
   "an invalid Date": call(SAME, { key: new Date(Number.NaN) }),
   "a value that JSON lacks": call(SAME, { key: [Number.NaN] }),

@@ -66,6 +66,7 @@ fn if_the_rules_name_types_the_resource_needs_an_entry() {
 const MISTAKES: &[[&str; 4]] = &[
     ["a list as the old document", "{}", r#"["hunter2"]"#, "{}"],
     ["a syntax error in the new document", "{}", "{}", r#"{"key": "hunter2",}"#],
+    ["a stored mask", "{}", r#"{"db": {"key": "[secret]"}}"#, r#"{"db": {"key": {SECRET: "hunter2"}}}"#],
     ["a list as the rules", "[]", "{}", "{}"],
     ["rules without a type level", r#"{"key": "immutable"}"#, "{}", "{}"],
     ["a type without an entry", r#"{"queue": {}, "table": {}}"#, "{}", "{}"],

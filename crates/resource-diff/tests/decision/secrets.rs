@@ -25,6 +25,40 @@ fn a_secret_is_compared_by_its_content() {
 }
 
 #[test]
+fn a_mask_that_was_stored_in_place_of_a_secret_is_refused() {
+    table! {
+        rules {"i": "immutable", "w": "write-only", "j": "json", "s": "set", "k": "keyed(name)", "r": "ref"}
+        {"a": "[secret]"},        {"a": {SECRET: "x"}}        => Refused("stored-mask");
+        {"i": "[secret]"},        {"i": {SECRET: "x"}}        => Refused("stored-mask");
+        {"w": "[secret]"},        {"w": {SECRET: "x"}}        => Refused("stored-mask");
+        {"j": "[secret]"},        {"j": {SECRET: "{}"}}       => Refused("stored-mask");
+        {"a": "[secret]"},        {"a": {SECRET: {"b": 1}}}   => Refused("stored-mask");
+        {"a": {"b": "[secret]"}}, {"a": {"b": {SECRET: 1}}}   => Refused("stored-mask");
+        {"s": ["[secret]", "a"]}, {"s": ["a", {SECRET: "x"}]} => Refused("stored-mask");
+        {"r": {"id": "[secret]"}}, {"r": {"id": {SECRET: "x"}}} => Refused("stored-mask");
+        {"k": "[secret]"},        {"k": {SECRET: [{"name": 1}]}} => Refused("stored-mask");
+        {"k": ["[secret]"]},      {"k": [{SECRET: {"name": 1}}]} => Refused("stored-mask");
+        {"k": [{"name": "[secret]"}]}, {"k": [{"name": {SECRET: "x"}}]} => Refused("stored-mask");
+        {"k": [{"name": 1, "key": "[secret]"}, {"name": 2}]},
+        {"k": [{"name": 2}, {"name": 1, "key": {SECRET: "x"}}]} => Refused("stored-mask");
+    }
+}
+
+#[test]
+fn a_mask_is_an_ordinary_string_anywhere_else() {
+    table! {
+        rules {"i": "ignore", "k": "keyed(name)", "k[*].key": "ignore"}
+        {"a": "[secret]"},           {"a": {SECRET: "[secret]"}} => NoOp;
+        {"a": "[secret]"},           {"a": "x"}                  => Update;
+        {"a": {SECRET: "x"}},        {"a": "[secret]"}           => Update;
+        {"a": {SECRET: "[secret]"}}, {"a": {SECRET: "x"}}        => Update;
+        {"a": "[secret]"},           {"b": {SECRET: "x"}}        => Update;
+        {"i": "[secret]"},           {"i": {SECRET: "x"}}        => NoOp;
+        {"k": [{"name": 1, "key": "[secret]"}]}, {"k": [{"name": 2, "key": {SECRET: "x"}}]} => Update;
+    }
+}
+
+#[test]
 fn rules_apply_to_the_content() {
     table! {
         rules {"a": ["integer", "increase-only"]}
