@@ -182,6 +182,21 @@ fn a_key_that_moves_with_its_element_in_a_set_is_not_added() {
 }
 
 #[test]
+fn a_key_that_one_element_omits_hides_no_drift_in_another() {
+    live_table! {
+        rules {"a": "json", "s": ["json", "set"]}
+        {"a": [{"n": 1, "p": false}, {"n": 2}]}, {"a": [{"n": 1, "p": false}, {"n": 2}]},
+        {"a": "[{\"n\":1},{\"n\":2,\"p\":true}]"}, {"a": "[{\"n\":1},{\"n\":2}]"} => Update;
+        {"a": [{"n": 1, "p": false}, {"n": 2}]}, {"a": [{"n": 1, "p": false}, {"n": 2}]},
+        {"a": "[{\"n\":1},{\"n\":2}]"}, {"a": "[{\"n\":1},{\"n\":2}]"} => NoOp;
+        {"s": [{"n": 1, "p": false}, {"n": 2}]}, {"s": [{"n": 1, "p": false}, {"n": 2}]},
+        {"s": "[{\"n\":1},{\"n\":2,\"p\":true}]"}, {"s": "[{\"n\":1},{\"n\":2}]"} => Update;
+        {"l": [{"p": 1}, {"p": 1}]}, {"l": [{"p": 1}, {"p": 1}]}, {"l": [{}, {}]}, {"l": [{}, {"p": 1}]} => Update;
+        {"l": [{"p": 1}, {"p": 1}]}, {"l": [{"p": 1}, {"p": 1}]}, {"l": [{}, {}]}, {"l": [{}, {}]}       => NoOp;
+    }
+}
+
+#[test]
 fn optional_watches_a_map_or_an_omitted_list() {
     live_table! {
         rules {"tags.*": "optional", "roles": ["empty-is-missing", "optional"]}
