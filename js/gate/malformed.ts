@@ -4,7 +4,7 @@ import { realAddresses, redacted } from "../bridge/source.js";
 import type { GateReason } from "../model/gate.js";
 import type { Report, Resource } from "../model/report.js";
 import { isPlan } from "../model/resources.js";
-import { INSTANCE_KEY } from "../text/names.js";
+import { INSTANCE_KEY, relativeAddresses } from "../text/names.js";
 import { isWithinOneEdit } from "../text/spelling.js";
 import { WITH_ALL_RESOURCES } from "../tools/index.js";
 import { type GateRequest, reason } from "./obstacles.js";
@@ -82,8 +82,10 @@ export function misspelledPattern(
 /** The type, modules or address of a resource that are one edit away from a pattern, apart from instance keys and a final wildcard. */
 function similarNames(pattern: string, resource: Resource, report: Report): string[] {
   const written = pattern.replace(INSTANCE_KEY, "").replace(/\.?\*$/, "");
-  const parts = realAddresses(resource, report).address.replace(INSTANCE_KEY, "").split(".");
-  const prefixes = parts.map((_, index) => parts.slice(0, index + 1).join("."));
+  const address = realAddresses(resource, report).address.replace(INSTANCE_KEY, "");
+  const prefixes = relativeAddresses(address).flatMap((each) =>
+    each.split(".").map((_, index, parts) => parts.slice(0, index + 1).join(".")),
+  );
 
   return [resource.type, ...prefixes].filter((each) => {
     // Substituting a letter of a type or of an abbreviation often gives another one, as in `aws_ecs_cluster` and

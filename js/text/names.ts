@@ -3,11 +3,20 @@
 /** `[0]` or `["eu"]`. */
 export const INSTANCE_KEY = /\[(?:"(?:[^"\\]|\\.)*"|\d+)\]/g;
 
-/** The calls of the enclosing modules. In the name of a collapsed row, a key may be a wildcard or a range. */
-const MODULES = /^(?:module\.[^.[]+(?:\[(?:"(?:[^"\\]|\\.)*"|[^\]"])*\])?\.)+/;
+/** In the name of a collapsed row, a key may be a wildcard or a range. */
+const MODULE_CALL = /module\.[^.[]+(?:\[(?:"(?:[^"\\]|\\.)*"|[^\]"])*\])?/g;
+
+/** The calls of the enclosing modules. */
+const MODULES = /* @__PURE__ */ new RegExp(`^(?:${MODULE_CALL.source}\\.)+`);
 
 /** `module.a["x"].module.b.t.c` → `module.a["x"].module.b`. Empty in the root module. */
 export const modulesOf = (address: string): string => MODULES.exec(address)?.[0].slice(0, -1) ?? "";
+
+/** An address as each of its modules spells it: `module.a.module.b.t.c`, `module.b.t.c` and `t.c`. */
+export function relativeAddresses(address: string): string[] {
+  const calls = modulesOf(address).matchAll(MODULE_CALL);
+  return [address, ...Array.from(calls, (call) => address.slice(call.index + call[0].length + ".".length))];
+}
 
 /** `module.a["x"].module.b.t.c` → `module.a`. */
 export const outermostModule = (address: string): string => /^module\.[^.[]+/.exec(address)?.[0] ?? "";

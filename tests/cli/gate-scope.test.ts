@@ -24,12 +24,25 @@ test.each([
   ['module.app["us"]', 0],
   ['module.app.module.db.t_db.main["y"]', 0],
   ["module.a", 0],
-  ["t_db.main", 0],
+  ["t_db.main", 1],
+  ["module.db", 1],
+  ["module.db[0].t_db.main", 1],
+  ["module.db.*", 1],
+  ["module.db[1]", 0],
+  ["db", 0],
+  ["main", 0],
+  ["module.app.t_db.main", 0],
 ])("--only %s exits with %d for a resource in two modules", (pattern, expected) => {
   expect(status(rebuilt(NESTED), "--only", pattern)).toBe(expected);
 });
 
+test("--only finds no module inside an instance key", () => {
+  expect(status(rebuilt('module.app["x.module.db.y"].t_db.main'), "--only", "module.db")).toBe(0);
+});
+
 test.each([
+  ["--except", "t_db.main*", 1],
+  ["--except", "module.db*", 1],
   ["--only", "t_db.*", 1],
   ["--only", "t_d*.*", 1],
   ["--only", "t_.*", 0],
@@ -57,6 +70,8 @@ describe("an --only that nearly names a failing resource", () => {
 
   test.each([
     ["module.ap", 2],
+    ["module.dbs", 2],
+    ["t_db.mian", 2],
     ["module.apo.*", 0],
     ["module.app.module.lb", 0],
     ["module.app.module.db.t_db.maim", 2],
