@@ -9,6 +9,7 @@ import { EXAMPLES } from "../../www/src/examples/examples.js";
 import { Inspector } from "../support/browser/inspector.js";
 import { Site, violations } from "../support/browser/page.js";
 import { alikePlan, terraformPlan } from "../support/browser/plan.js";
+import { planOf, replaced } from "../support/plans.js";
 
 const site = await Site.open();
 const shown = await site.page();
@@ -146,6 +147,18 @@ describe("files", () => {
     await expect.poll(actions).toHaveLength(1);
     await button("Review as separate stacks").click();
     await expect.poll(actions).toHaveLength(2);
+  });
+
+  test("two plans are named, with the replacement that became a deletion", async () => {
+    const change = replaced("store_db.main", "zone", '"a"', '"b"');
+    const deletion = { ...change, actions: ["delete"], after: "null", change: {} };
+    await shown.after(() => openFiles({ "new.json": planOf([deletion]), "plan.json": planOf([change]) }));
+
+    expect(await inspector.texts(".previous-plan p")).toEqual([
+      "Previous plan: plan.json. New plan: new.json.",
+      "Now destroyed instead of replaced: store_db.main",
+      "An export, or a link to the report, has only the new plan.",
+    ]);
   });
 
   test("two unrelated plans are separate stacks, so that the first one's data loss is shown", async () => {

@@ -10,7 +10,7 @@ import { isCaveat, omissionLabel, TABLES_TITLE } from "#package/view/captions.js
 import { diagnosticMessage } from "#package/view/diagnostics.js";
 import { CARD_KINDS } from "#package/view/document/types.js";
 import { planAlert } from "#package/view/plan/summary/summary.js";
-import { rich } from "#package/view/rich-text.js";
+import { code, rich } from "#package/view/rich-text.js";
 import type { PlanAlert, PlanSummary, RiskView } from "#package/view/types.js";
 import type { DocumentOverview } from "../report/document-types.js";
 import type { PlanResult, Problem, Result } from "../report/types.js";
@@ -80,7 +80,7 @@ function summaryView(plan: PlanController, result: Result & { plan: PlanResult }
     ${showIf(hasRisk || causes !== "", totals)}
     ${otherRisksView(plan, riskList)}
     ${tablesLink(plan)}
-    ${previous && previousPlanView(previous)}`;
+    ${previous && previousPlanView(plan, previous)}`;
 }
 
 /** Below a headline that only names the action, states the risk that would otherwise be the headline. */
@@ -98,11 +98,20 @@ function tablesLink({ loader, context }: PlanController): View {
   return showIf(hasTables, html`<p class="tables-link">${link}</p>`);
 }
 
-function previousPlanView({ summary, lines }: NonNullable<Result["sincePrevious"]>): View {
+function previousPlanView(
+  plan: PlanController,
+  { summary, lines }: NonNullable<Result["sincePrevious"]>,
+): View {
+  const [old, now] = plan.fileNames();
+  const files = old && now && paragraph("", rich`Previous plan: ${code(old)}. New plan: ${code(now)}.`);
+  const scope = html`<p class="note">An export, or a link to the report, has only the new plan.</p>`;
+
   return html`<details class="previous-plan" open>
     <summary><b>${summary.subject} since the previous plan:</b> ${summary.headline}</summary>
+    ${files}
     ${lines.items.map((line) => paragraph("", line))} ${omitted(lines.omitted, "resource")}
     ${summary.alerts.filter(({ kind }) => kind === "obstacle" || kind === "incomplete").map(alertView)}
+    ${showIf(!plan.context.host.compact, scope)}
   </details>`;
 }
 

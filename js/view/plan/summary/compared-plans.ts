@@ -34,6 +34,11 @@ const OBSTACLE_TEXT = {
     "Changes were applied between these plans. Resources that the previous plan destroys may already be gone.",
 } satisfies Record<Obstacle, string>;
 
+export const CHANGED_FATE = {
+  "now-deleted": "Now destroyed instead of replaced",
+  "now-replaced": "Now replaced instead of destroyed",
+} satisfies Partial<Record<Fate, string>>;
+
 const withFate = ({ losses }: ComparedPlans, ...fates: Fate[]): Loss[] =>
   losses.filter(({ fate }) => fates.includes(fate));
 
@@ -42,8 +47,8 @@ function categoriesOf(plans: ComparedPlans): [title: string, resources: Resource
   const current = (fate: Fate) => withFate(plans, fate).flatMap((loss) => loss.new ?? []);
   return [
     ["New destructive changes", [...current("new"), ...plans.newChanges.filter(isLost)]],
-    ["Now destroyed instead of replaced", current("now-deleted")],
-    ["Now replaced instead of destroyed", current("now-replaced")],
+    [CHANGED_FATE["now-deleted"], current("now-deleted")],
+    [CHANGED_FATE["now-replaced"], current("now-replaced")],
     ["Remaining from the previous plan", current("same")],
     ["Other new changes", plans.newChanges.filter((resource) => !isLost(resource))],
   ];
