@@ -11,6 +11,7 @@ const SYNONYMS = {
   reason: /reason|^(?:why|because|justification|rationale|comment|description|note)s?$/,
   until: /until|^(?:expir\w*|valid(?:to|till|thru|through)|deadline|enddate|endsat|notafter|till?|ttl)$/,
   deposed: /d[ei]s?pos+ed/,
+  fingerprint: /fi?nge?r|thumbprint/,
 };
 
 export type AllowField = keyof typeof SYNONYMS;

@@ -8,11 +8,13 @@
 //! | `read` | Reads the input, and passes it to `pair` or `plan`. |
 //! | `comparison` | Retains the input and the result. |
 //! | `query`, `plan_fields` | Compute each detail on request, and redact it. |
+//! | `identity` | Identifies objects for approvals, and for comparing two plans. |
 //!
 //! `rule_sets` validates and converts rules without a comparison. `typescript` is a test that generates the
 //! package's types.
 
 mod comparison;
+mod identity;
 mod pair_impact;
 mod plan_fields;
 mod query;

@@ -21,6 +21,8 @@ pub struct Plan {
     pub marked: Vec<Span>,
     /// Other values outside the compared ones, such as variables, each with its name. Only a guess can make them secret.
     pub named_values: Vec<(String, Span)>,
+    /// The objects that a log refreshes, including the unchanged ones that it does not list.
+    pub refreshed: Vec<RefreshedObject>,
     /// A partition of the input, without gaps or overlaps.
     pub segments: Vec<Segment>,
     pub problems: Vec<Problem>,
@@ -33,6 +35,17 @@ impl Plan {
     pub fn has_happened(&self, change: &ResourceChange) -> bool {
         self.is_past || change.section == Section::Drift
     }
+}
+
+/// An object in the state from which a plan starts.
+#[derive(Debug)]
+pub struct RefreshedObject {
+    /// An index into `Plan::stacks`.
+    pub stack: usize,
+    /// After any move.
+    pub address: String,
+    /// A log does not mask a sensitive one, so it must never be displayed.
+    pub id: String,
 }
 
 /// The origin of old and new values.

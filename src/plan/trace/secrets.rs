@@ -142,6 +142,12 @@ impl<'p> PlanSecrets<'p> {
             }
         }
 
+        if let Some(id) = &change.prior_id
+            && let Ok(document) = pulumi_value::read(id.clone().into_bytes(), self.limits)
+        {
+            self.guessed.add_random(&document, &change.r#type, &change.address);
+        }
+
         match &change.values {
             ChangeValues::Pair(sides) if sides.state != sides.old => {
                 let other = if sides.is_state { sides.old } else { sides.state };

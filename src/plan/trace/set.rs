@@ -3,6 +3,7 @@
 use super::evaluate::cache::CacheBudget;
 use super::id::ChangeId;
 use super::unrepaired_drift::DriftTime;
+use super::values::fingerprint::fingerprint_of;
 use super::{ReviewedPlan, summary};
 use crate::model::{ResourceChange, Section, ToolProfile};
 use crate::read::DEFAULT_STACK;
@@ -160,6 +161,19 @@ impl PlanSet {
                 (section, Resource { id, stack, ..resource })
             })
         })
+    }
+
+    /// For each stack, the address and the fingerprint of each object that its log refreshes.
+    pub fn refreshed_objects(&self) -> Vec<Vec<(String, String)>> {
+        let mut by_stack = Vec::new();
+        for plan in self.members.iter().map(|member| &member.plan.inputs.plan) {
+            let first = by_stack.len();
+            by_stack.resize(first + plan.stacks.len(), Vec::new());
+            for object in &plan.refreshed {
+                by_stack[first + object.stack].push((object.address.clone(), fingerprint_of(&object.id)));
+            }
+        }
+        by_stack
     }
 
     /// Each plan with the ID of its first resource.

@@ -102,9 +102,12 @@ describe("streams with destroy = false", () => {
       .map((message) => JSON.stringify({ "@level": "info", ...message }))
       .join("\n");
   const [NONE, ONE] = ["0 to add, 0 to change, 0 to destroy", "1 to add, 0 to change, 1 to destroy"];
+  const adds = (count: number) => `${count} to add, 0 to change, 0 to destroy`;
 
   test.each([
     ["Terraform", stream({ terraform: "1.16.0" }, ["replace"], NONE), [], [false]],
+    ["Terraform from 1.16.3", stream({ terraform: "1.17.3" }, ["replace"], adds(1)), [], [false]],
+    ["a lost creation", stream({ terraform: "1.17.3" }, ["replace"], adds(2)), ["plan-fragment"], [true]],
     [
       "OpenTofu",
       stream({ tofu: "1.12.0" }, ["noop"], "1 to add, 0 to change, 0 to destroy, 1 to forget"),

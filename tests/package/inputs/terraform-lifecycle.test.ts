@@ -1,7 +1,7 @@
 // Resources with `destroy = false` or `enabled = false`.
 
 import { describe, expect, test } from "vitest";
-import { review } from "whyreplace";
+import { gate, review } from "whyreplace";
 import { planText } from "../../support/plan-text.js";
 import { planOf, replaced } from "../../support/plans.js";
 
@@ -39,6 +39,50 @@ describe("a replacement that keeps the old object", () => {
 
     expect(reasonsOf(keeping)).toEqual(["forget"]);
     expect(reasonsOf(destroying)).toEqual([]);
+  });
+});
+
+describe("a forgotten database", () => {
+  const forget = (
+    address: string,
+  ) => ` # ${address} will no longer be managed by Terraform, but will not be destroyed
+ # (destroy = false is set in the configuration)
+ . resource "aws_db_instance" "shop" {
+        id = "db-1"
+    }
+`;
+  const create = (address: string) => `  # ${address} will be created
+  + resource "aws_db_instance" "shop" {
+      + engine = "postgres"
+    }
+`;
+  const text = (adds: number, ...changes: string[]) =>
+    `Terraform will perform the following actions:\n\n${changes.join("\n")}\nPlan: ${adds} to add, 0 to change, 0 to destroy.\n`;
+  const json = (old: string, reason: string, now: string) => {
+    const type = '"aws_db_instance"';
+    const resource = { type, action_reason: `"delete_because_${reason}"` };
+    return planOf([
+      { address: old, actions: ["forget"], before: '{"id": "db-1"}', resource },
+      { address: now, actions: ["create"], after: '{"engine": "postgres"}', resource: { type } },
+    ]);
+  };
+  const resultOf = (plan: string) => gate(review(plan), { failOn: ["stateful"] }).result;
+
+  test.each([
+    ['aws_db_instance.shop["a"]', "each_key", 'aws_db_instance.shop["b"]', "failed"],
+    ["aws_db_instance.shop[1]", "wrong_repetition", 'aws_db_instance.shop["b"]', "failed"],
+    ['module.m["a"].aws_db_instance.shop', "no_module", 'module.m["b"].aws_db_instance.shop', "failed"],
+    ["module.a.aws_db_instance.shop", "no_resource_config", "module.b.aws_db_instance.shop", "passed"],
+  ])("%s (%s) beside a new %s has %s in text and JSON", (old, reason, now, result) => {
+    expect([text(1, forget(old), create(now)), json(old, reason, now)].map(resultOf)).toEqual([
+      result,
+      result,
+    ]);
+  });
+
+  test("is not retained because of an instance in another plan", () => {
+    const log = text(1, create("aws_db_instance.shop[0]")) + text(0, forget("aws_db_instance.shop[1]"));
+    expect(resultOf(log)).toBe("passed");
   });
 });
 

@@ -6,6 +6,7 @@ pub mod auto_names;
 pub mod caches;
 pub mod computed;
 pub mod digest;
+pub mod fingerprint;
 mod ip_addresses;
 mod kept_elements;
 pub mod known;

@@ -16,7 +16,7 @@ use crate::schema::Action;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Limits};
 use resource_diff::syntax::cursor::Cursor;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// The placeholder for a value that depends on the deployment.
@@ -97,6 +97,7 @@ fn read_stack(
 
     let mut resources = Vec::new();
     let mut drifted = Vec::new();
+    let mut physical_ids = BTreeMap::new();
     for entry in entries {
         if !builder.is_whole(*entry, format_args!("a change")) {
             continue;
@@ -117,6 +118,9 @@ fn read_stack(
             builder.problems.push(unread_nested_stack(&resource.id, *entry));
         }
 
+        if let Some(id) = change.get("PhysicalResourceId") {
+            physical_ids.insert(resource.id.clone(), id.json().to_owned());
+        }
         drifted.extend(drift(change, &resource, builder.limits));
         resources.push(resource);
     }
@@ -128,7 +132,12 @@ fn read_stack(
         parameters: &StackParameters::default(),
         declarations: &[],
     };
+    let first = builder.changes.len();
     emitter.resources(builder, &Transitions::new(resources), None);
+    for change in &mut builder.changes[first..] {
+        change.prior_id = physical_ids.get(&change.address).cloned();
+    }
+
     for resource in &drifted {
         StackEmitter { differ: Differ::STATIC, ..emitter }.drift(builder, resource);
     }

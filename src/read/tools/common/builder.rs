@@ -80,6 +80,7 @@ impl<'s> PlanBuilder<'s> {
             secrets,
             marked,
             named_values,
+            refreshed: Vec::new(),
             segments,
             problems,
             is_past,

@@ -2,7 +2,7 @@
 
 use super::builder::{DEFAULT_STACK, PlanBuilder};
 use super::extract::with_marks;
-use crate::model::{ChangeValues, OldObject, Plan, ResourceChange, SideSpans, ToolProfile};
+use crate::model::{ChangeValues, OldObject, Plan, RefreshedObject, ResourceChange, SideSpans, ToolProfile};
 use crate::schema::{Action, FactLookup, Format, Stack, Tool};
 use indexmap::IndexMap;
 use json_diff::diagnostic::{Code, Problem, Span};
@@ -20,6 +20,7 @@ pub const MAX_DEPTH: usize = 100;
 pub struct TextPlan {
     pub stacks: Vec<Stack>,
     pub changes: Vec<ResourceChange>,
+    pub refreshed: Vec<RefreshedObject>,
     pub problems: Vec<Problem>,
     pub is_past: bool,
     /// Whether the input is a log that stops before one of its plans.
@@ -41,6 +42,7 @@ impl TextPlan {
         TextPlan {
             stacks: Vec::new(),
             changes: Vec::new(),
+            refreshed: Vec::new(),
             problems: Vec::new(),
             is_past: false,
             is_truncated_log: false,
@@ -121,7 +123,7 @@ impl TextPlan {
         changes.iter().map(|of_stack| of_stack.join("\n")).collect()
     }
 
-    /// Removes the flagged stacks with their changes.
+    /// Removes the flagged stacks with their changes and refreshed objects.
     pub fn drop_stacks(&mut self, is_dropped: &[bool]) {
         let mut new_indexes = Vec::new();
         for (stack, is_dropped) in std::mem::take(&mut self.stacks).into_iter().zip(is_dropped) {
@@ -129,11 +131,13 @@ impl TextPlan {
             self.stacks.extend((!is_dropped).then_some(stack));
         }
 
-        self.changes.retain_mut(|change| {
-            let Some(&Some(index)) = new_indexes.get(change.stack) else { return false };
-            change.stack = index;
+        let renumber = |stack: &mut usize| {
+            let Some(&Some(index)) = new_indexes.get(*stack) else { return false };
+            *stack = index;
             true
-        });
+        };
+        self.changes.retain_mut(|change| renumber(&mut change.stack));
+        self.refreshed.retain_mut(|object| renumber(&mut object.stack));
     }
 
     fn store(&mut self, json: &str) -> Span {
@@ -172,7 +176,16 @@ impl TextPlan {
 
     pub fn finish(self, input: String) -> Plan {
         let TextPlan {
-            mut stacks, changes, problems, is_past, is_truncated_log, format, secrets, json, ..
+            mut stacks,
+            changes,
+            refreshed,
+            problems,
+            is_past,
+            is_truncated_log,
+            format,
+            secrets,
+            json,
+            ..
         } = self;
         for stack in &mut stacks {
             stack.in_truncated_log = is_truncated_log;
@@ -184,6 +197,6 @@ impl TextPlan {
         }
         let (source, _, mark) = with_marks(input, &json);
         let empty = PlanBuilder::new(&source, mark, Limits::default()).finish(format, &ToolProfile::DEFAULT);
-        Plan { stacks, changes, secrets, problems, is_past, ..empty }
+        Plan { stacks, changes, secrets, refreshed, problems, is_past, ..empty }
     }
 }

@@ -16,6 +16,7 @@ mod origins;
 pub mod plan;
 mod profile;
 pub mod references;
+mod retained;
 pub mod rule_file;
 pub mod run_summary;
 pub mod secrets;

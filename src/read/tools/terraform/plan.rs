@@ -2,6 +2,7 @@
 
 use super::configuration::Configuration;
 use super::profile::PROFILE;
+use super::retained::{is_removal_requested, mark_retained};
 use super::sensitive::SensitiveMarks;
 use super::{locals, secrets, state, triggers};
 use crate::model::address::{type_in, without_instances};
@@ -45,11 +46,6 @@ pub const OTHER_REASONS: [(&str, &str); 3] = [
 /// The action reason that accompanies `replace_paths`.
 const CANNOT_UPDATE: &str = "replace_because_cannot_update";
 
-/// Whether the reason for forgetting an object is that of a `removed` block, rather than of `lifecycle.destroy = false`.
-pub fn is_removal_requested(reason: Option<&str>) -> bool {
-    reason.is_none_or(|reason| reason.starts_with("delete_because_no_"))
-}
-
 pub fn read(builder: &mut PlanBuilder, plans: &[Cursor]) {
     builder.read_stacks(&PROFILE, plans, read_stack);
     builder.report_plan_count(plans.len());
@@ -80,6 +76,7 @@ fn read_stack(builder: &mut PlanBuilder, top: Cursor, stack: usize) {
     locals::follow(builder, top);
     triggers::follow(builder, top);
     mark_tainted(builder, top);
+    mark_retained(&mut builder.changes);
 
     for change in top.elements_of("resource_drift") {
         let change = resource(builder, change, Section::Drift);

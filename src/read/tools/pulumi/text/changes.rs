@@ -18,6 +18,7 @@ use crate::read::tools::pulumi::urn;
 use crate::schema::{Action, Event, RemovedProtection, ReplaceOrder, Stated};
 use indexmap::IndexMap;
 use json_diff::diagnostic::Span;
+use json_diff::json;
 use json_diff::path::{Path, Step};
 use json_diff::sort::Order;
 use std::collections::BTreeSet;
@@ -114,6 +115,7 @@ impl RunConverter<'_> {
         if main.role() == StepRole::Old {
             change.deposed = main.id.map(str::to_owned);
         }
+        change.prior_id = main.id.map(json::quoted);
         let mut urns = group.0.iter().filter_map(|step| step.urn);
         change.previous_address = urns.find(|urn| *urn != change.address).map(str::to_owned);
         change.is_component = main.r#type == STACK;

@@ -9,8 +9,9 @@ use crate::model::{
     Gaps, OldObject, OmittedMembers, Printing, ResourceChange, Section, TerraformDetails, unmarked_copies,
 };
 use crate::read::tools::common::text_plan::TextPlan;
-use crate::read::tools::terraform::plan::{OTHER_REASONS, is_removal_requested};
+use crate::read::tools::terraform::plan::OTHER_REASONS;
 use crate::read::tools::terraform::profile::{PROFILE, UNKNOWN_ADDRESS};
+use crate::read::tools::terraform::retained::is_removal_requested;
 use crate::read::tools::terraform::secrets;
 use crate::schema::{Action, Stated};
 use json_diff::path::Path;

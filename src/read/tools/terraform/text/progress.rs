@@ -45,6 +45,19 @@ pub fn step(line: &str) -> Option<(&str, Action, StepPhase)> {
     address.contains('.').then_some((address, action, phase))
 }
 
+/// The address and the ID in `aws_instance.web: Refreshing state... [id=i-1]`. An object without an ID has `[name=web]`, or
+/// nothing. Terraform 0.11 prints `(ID: i-1)`.
+pub fn refreshed_object(line: &str) -> Option<(&str, &str)> {
+    if is_workflow_echo(line) {
+        return None;
+    }
+
+    let (address, ..) = step(line)?;
+    let label = line.split_once(": Refreshing state...")?.1.trim_ascii();
+    let id = label.strip_circumfix("[id=", "]").or_else(|| label.strip_circumfix("(ID: ", ")"));
+    Some((address, id.unwrap_or(label)))
+}
+
 /// The action and phase of a step of an apply, even if its address was redacted.
 pub fn applied_step(line: &str) -> Option<(Action, StepPhase)> {
     let mut steps = STEPS.into_iter().filter(|(_, action, _)| *action != Action::Read);

@@ -1,12 +1,14 @@
 //! Separates the plans in a log, and decides whether each is complete.
 
 use super::progress::{self, StepPhase};
-use crate::model::{OldObject, ResourceChange, Section};
+use crate::model::address::is_data_source;
+use crate::model::{OldObject, RefreshedObject, ResourceChange, Section};
 use crate::read::tools::common::failure::FailureDetector;
 use crate::read::tools::common::log::LogStream;
 use crate::read::tools::common::repeats::{self, RunIdentity};
 use crate::read::tools::common::text_plan::TextPlan;
 use crate::read::tools::terraform::profile::PROFILE;
+use crate::read::tools::terraform::retained::mark_retained;
 use crate::read::tools::terraform::run_summary;
 use crate::read::tools::terraform::unit_list::UnitList;
 use crate::schema::Action;
@@ -130,6 +132,17 @@ impl PlanRun {
     pub fn is_applying(&self) -> bool {
         self.summary.is_some()
             && (self.started != PlanTotals::default() || self.ended != PlanTotals::default())
+    }
+
+    /// Terraform 0.12 also refreshes data sources, whose IDs may change in every run.
+    fn refreshed_objects(&self, stack: usize) -> impl Iterator<Item = RefreshedObject> {
+        let objects = self.refreshed.iter().filter_map(|line| progress::refreshed_object(line));
+        let managed = objects.filter(|(address, _)| !is_data_source(address));
+        managed.map(move |(address, id)| RefreshedObject {
+            stack,
+            address: address.to_owned(),
+            id: id.to_owned(),
+        })
     }
 
     fn take_identity(&mut self) -> RunIdentity {
@@ -270,8 +283,8 @@ impl<'p> RunTracker<'p> {
         self.run.span = span;
     }
 
-    /// From Terraform 1.16, a replacement with `destroy = false` is streamed like any other, but the summary does not count it.
-    /// Call this before [`Self::summarize`].
+    /// From Terraform 1.16, a replacement with `destroy = false` is streamed like any other, but the summary counts no
+    /// destruction for it. Up to 1.16.2, it counts no addition either. Call this before [`Self::summarize`].
     pub fn find_forgotten(&mut self, totals: PlanTotals, span: Span) {
         let stack = self.plan.stacks.len();
         let run_changes = self.plan.changes.iter_mut().rev().take_while(|change| change.stack == stack);
@@ -283,7 +296,8 @@ impl<'p> RunTracker<'p> {
         let [add, _, destroy, ..] = totals.0;
         let [listed_add, _, listed_destroy, ..] = &mut self.run.listed.0;
         let uncounted = listed_destroy.saturating_sub(destroy);
-        if !(1..=replaced.len()).contains(&uncounted) || listed_add.saturating_sub(add) != uncounted {
+        let do_additions_agree = [*listed_add, listed_add.saturating_sub(uncounted)].contains(&add);
+        if !(1..=replaced.len()).contains(&uncounted) || !do_additions_agree {
             return;
         }
 
@@ -404,6 +418,11 @@ impl<'p> RunTracker<'p> {
                 self.plan.note_assumed_update();
             }
         }
+
+        let stack = self.plan.stacks.len();
+        let first_change = self.plan.changes.partition_point(|change| change.stack < stack);
+        mark_retained(&mut self.plan.changes[first_change..]);
+        self.plan.refreshed.extend(run.refreshed_objects(stack));
 
         self.identities.push(run.take_identity());
         self.has_named_plan |= run.name.is_some();

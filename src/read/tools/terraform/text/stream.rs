@@ -6,7 +6,7 @@ use super::header::ResourceHeader;
 use super::landmark::Landmark;
 use super::run::{PlanRun, PlanTotals, RunStage, RunTracker};
 use super::wrappers;
-use crate::model::{OldObject, ResourceChange, Section};
+use crate::model::{OldObject, RefreshedObject, ResourceChange, Section};
 use crate::read::tools::common::log::{LogLine, LogStream};
 use crate::read::tools::common::text_plan::TextPlan;
 use crate::read::tools::terraform::profile::PROFILE;
@@ -14,6 +14,7 @@ use crate::schema::{Action, Confidence, Stated};
 use json_diff::diagnostic::Span;
 use json_diff::json::{self, Limits};
 use resource_diff::syntax::cursor::Cursor;
+use std::collections::BTreeMap;
 
 pub fn detect(streams: &[LogStream]) -> Confidence {
     let is_from_terraform = |line: &LogLine| {
@@ -56,6 +57,23 @@ pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
         }
     }
     runs.finish(streams, "attribute values and the causes of replacements");
+    add_prior_ids(plan);
+}
+
+/// Only the refresh shows which object a change is about. If an address also has a deposed object, it may be either.
+fn add_prior_ids(plan: &mut TextPlan) {
+    let mut sole_ids = BTreeMap::new();
+    for RefreshedObject { stack, address, id } in &plan.refreshed {
+        sole_ids
+            .entry((*stack, address.as_str()))
+            .and_modify(|sole| *sole = None)
+            .or_insert(Some(id.as_str()));
+    }
+
+    for change in plan.changes.iter_mut().filter(|change| change.stated_action() != Some(Action::Create)) {
+        let id = sole_ids.get(&(change.stack, change.address.as_str())).copied().flatten().map(json::quoted);
+        change.prior_id = id;
+    }
 }
 
 /// Returns `None` if the message may describe a change that was not read.

@@ -1,0 +1,78 @@
+//! Identifies the object behind a resource without showing its identifier, which may hold an account number.
+
+use crate::plan::trace::ReviewedPlan;
+use crate::plan::trace::id::ChangeId;
+use crate::resource::{is_placeholder, limits};
+use json_diff::asset_hash::sha256;
+use json_diff::json::{Document, NodeId};
+use json_diff::kinds::ValueType;
+use json_diff::path::{Path, Step};
+use json_diff::pulumi_value;
+use resource_diff::syntax::cursor::Cursor;
+use std::rc::Rc;
+
+/// An ID comes last, because it can be a name that two accounts share. Allow files store these digests, so keep every name.
+const IDENTIFIERS: [&str; 4] = ["arn", "self_link", "selfLink", "id"];
+
+const HEX_DIGITS: usize = 12;
+
+/// The start of an identifier's SHA-256 digest, in hexadecimal.
+pub fn fingerprint_of(identifier: &str) -> String {
+    sha256(identifier.as_bytes())[..HEX_DIGITS].to_owned()
+}
+
+struct PriorIdentifier {
+    name: &'static str,
+    document: Rc<Document>,
+    node: NodeId,
+    fingerprint: String,
+}
+
+impl ReviewedPlan {
+    /// The fingerprint to print. It is never that of a redacted value, which could be guessed from it.
+    pub fn fingerprint(&self, id: ChangeId) -> Option<String> {
+        let reviewed = self.resource(id)?;
+        let rules = reviewed.decision().sites.differences.rules();
+        let is_shown = |PriorIdentifier { name, document, node, .. }: &PriorIdentifier| {
+            let path = Path(vec![Step::Key((*name).to_owned())]);
+            !reviewed.explained.masking.redacts(rules, document, *node, &path)
+        };
+        Some(self.prior_identifiers(id).into_iter().find(is_shown)?.fingerprint)
+    }
+
+    /// Whether an identifier of the prior object has this fingerprint, even a redacted one. `None` if the input shows none.
+    pub fn has_fingerprint(&self, id: ChangeId, fingerprint: &str) -> Option<bool> {
+        let identifiers = self.prior_identifiers(id);
+        (!identifiers.is_empty()).then(|| identifiers.iter().any(|each| each.fingerprint == fingerprint))
+    }
+
+    fn prior_identifiers(&self, id: ChangeId) -> Vec<PriorIdentifier> {
+        let objects = self.prior_objects(id);
+        let in_objects = |name| objects.iter().filter_map(move |object| identifier_in(object, name));
+        IDENTIFIERS.into_iter().flat_map(in_objects).collect()
+    }
+
+    /// The ID and the outputs that the input has beside the compared values, and then the old side of those.
+    fn prior_objects(&self, id: ChangeId) -> Vec<Rc<Document>> {
+        let Some(change) = self.change(id) else { return Vec::new() };
+
+        let exported = change.exported_values.iter().map(|span| self.inputs.plan.source.slice(*span));
+        let beside = exported.chain(change.prior_id.as_deref()).filter_map(|json| {
+            let object = if json.starts_with('{') { json.to_owned() } else { format!("{{\"id\":{json}}}") };
+            pulumi_value::read(object.into_bytes(), limits(self.inputs.options.limits)).ok().map(Rc::new)
+        });
+        beside.chain(self.documents(id).map(|sides| sides.old)).collect()
+    }
+}
+
+fn identifier_in(object: &Rc<Document>, name: &'static str) -> Option<PriorIdentifier> {
+    let value = Cursor::root(object).get(name)?;
+    let (_, node) = value.location();
+    let text = value.written()?;
+
+    let is_scalar = matches!(pulumi_value::type_of(object, node), ValueType::String | ValueType::Number);
+    if !is_scalar || text.is_empty() || is_placeholder(&text) {
+        return None;
+    }
+    Some(PriorIdentifier { name, document: Rc::clone(object), node, fingerprint: fingerprint_of(&text) })
+}
