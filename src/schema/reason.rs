@@ -108,7 +108,7 @@ words! { (test)
         Respelled = "respelled",
         /// The key is Pulumi's own, such as `__provider`. The normalized outcome leaves it out, as a generated `diff()` does.
         EngineKey = "engine-key",
-        /// The key may change in place in one direction only. The detail is "decreases" or "increases" if the values show that.
+        /// The key may change in place in one direction only. The detail is "decreases" or "increases" if the values go the other way.
         OneWay = "one-way",
         /// A type mismatch inside a JSON string. The path continues into that document.
         EmbeddedMismatch = "embedded-mismatch",

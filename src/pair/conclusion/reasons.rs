@@ -11,10 +11,9 @@ use crate::providers::facts::{AppliedFacts, kubernetes};
 use crate::schema::{Action, Classification, KeyReason, KeyReasonKind, Prediction, ReasonDetail};
 use json_diff::json::{Document, NodeId, NodeKind};
 use resource_diff::decide::SiteContext;
-use resource_diff::normalize::{StringSyntax, is_empty, quantity_in_base_units};
+use resource_diff::normalize::{StringSyntax, is_empty};
 use resource_diff::rules::Cost;
 use resource_diff::syntax::cursor::Cursor;
-use std::cmp::Ordering;
 
 pub fn reasons(differences: &PairDifferences, expected: &Prediction) -> Vec<KeyReason> {
     let mut reasons = if differences.is_unaligned {
@@ -142,17 +141,11 @@ fn reason_without_facts(difference: &PairDifference) -> Option<KeyReason> {
     is_one_way.then(|| reason(KeyReasonKind::OneWay).with(direction(&context)))
 }
 
-/// Whether a number or a quantity decreases or increases, if the values show that.
+/// The direction that the rule forbids, if the values go that way.
 fn direction(context: &SiteContext) -> ReasonDetail {
-    let amount = |document, node: Option<NodeId>| {
-        let written = Cursor::at(document, node?).written()?;
-        quantity_in_base_units(&written).unwrap_or(written).parse::<f64>().ok()
-    };
-    let amounts = amount(context.documents.old, context.old).zip(amount(context.documents.new, context.new));
-
-    match amounts.and_then(|(old, new)| new.partial_cmp(&old)) {
-        Some(Ordering::Less) => ReasonDetail::Decrease,
-        Some(Ordering::Greater) => ReasonDetail::Increase,
-        _ => ReasonDetail::None,
+    match context.resolved().cost() {
+        _ if !context.goes_forbidden_way() => ReasonDetail::None,
+        Cost::DecreaseOnly => ReasonDetail::Increase,
+        _ => ReasonDetail::Decrease,
     }
 }

@@ -79,11 +79,15 @@ impl ResourceDecision {
     }
 
     fn not_a_number(&self, context: &SiteContext, document: &Document, side: Side) -> Problem {
-        let message = format!(
-            "`{}` is increase-only or decrease-only, but one value is not a number, so any change forces \
-             replacement",
-            context.path()
-        );
+        let message = if context.has_unordered_values() {
+            context.unordered_message()
+        } else {
+            format!(
+                "`{}` is increase-only or decrease-only, but one value is not a number, so any change forces \
+                 replacement",
+                context.path()
+            )
+        };
         let span = document.span(self.sites.differences.main_node(context.site, side));
         Problem::new(Code::NotANumber, message, span)
     }
