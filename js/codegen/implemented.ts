@@ -66,11 +66,15 @@ export function childrenOf({
   return children;
 }
 
-/** Whether a path leads through a node at which generated code may throw instead of replacing. */
-export function isInexactAt(node: RuleNode | null, [step, ...rest]: readonly PathStep[]): boolean {
-  if (node === null || node.isInexact || step === undefined) return node?.isInexact ?? false;
+/** The nodes that a path leads through, starting with `node`. They end where the rules do. */
+export function nodesAlong(
+  node: RuleNode | null | undefined,
+  [step, ...rest]: readonly PathStep[],
+): RuleNode[] {
+  if (!node) return [];
+  if (step === undefined) return [node];
 
-  if (typeof step === "string") return isInexactAt(node.keys.get(step) ?? node.others, rest);
   const atIndex = typeof step === "number" ? node.at.get(step) : undefined;
-  return isInexactAt(atIndex ?? node.each, rest);
+  const child = typeof step === "string" ? (node.keys.get(step) ?? node.others) : (atIndex ?? node.each);
+  return [node, ...nodesAlong(child, rest)];
 }

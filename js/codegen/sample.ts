@@ -1,23 +1,23 @@
 // Selects the differences that the generated test contains.
 
+import { buffer, call, optionBuffers } from "../bridge/module.js";
+import { checkedOptions } from "../bridge/options.js";
 import { rulesIn } from "../bridge/rules.js";
 import { optionsOf } from "../bridge/source.js";
 import type { Finding, ShownValue } from "../generated/types.js";
+import type { Options } from "../model/options.js";
 import type { ChangedProperty, Comparison } from "../model/report.js";
+import { tokenize } from "../text/json-tree.js";
+import type { Unwrapped } from "./wrappers.js";
 
 /** A property that differed. */
-export interface Differing extends Pick<ChangedProperty, "property" | "oldValue" | "newValue"> {
-  /** Whether it has really changed. */
-  isChanged: boolean;
-}
+export type Differing = Pick<ChangedProperty, "property" | "oldValue" | "newValue">;
 
 /** Returns the differing properties that are safe to commit. `decided` is the comparison under the generated rules. */
 export function differingIn(comparison: Comparison, decided: Comparison): Differing[] {
   const unmasked = unmaskedProperties(comparison, decided);
-  const remaining = new Set(decided.changedProperties.map(({ property }) => property));
   const differing = [...settledProperties(comparison), ...comparison.changedProperties];
   return differing
-    .map((change) => ({ ...change, isChanged: remaining.has(change.property) }))
     .filter(({ property }) => unmasked.has(property))
     .filter(({ property }) => !hasLongNumber(comparison, property) && !mayBeServerSet(decided, property));
 }
@@ -48,9 +48,7 @@ function unmaskedProperties(comparison: Comparison, decided: Comparison): Set<st
 }
 
 /** Returns the properties that the comparison's rules already treat as equivalent. */
-function settledProperties({
-  findings,
-}: Comparison): Pick<ChangedProperty, "property" | "oldValue" | "newValue">[] {
+function settledProperties({ findings }: Comparison): Differing[] {
   const value = (name: "oldValue" | "newValue", side: ShownValue | null) =>
     side === null ? {} : { [name]: JSON.parse(side.text ?? "null") as unknown };
   return findings.flatMap(({ class: is, steps: [property, ...inside], old, new: now }) => {
@@ -63,5 +61,29 @@ function settledProperties({
 /** Whether a number that differs may have more digits than JavaScript keeps. */
 function hasLongNumber({ findings }: Comparison, property: string): boolean {
   const values = findings.flatMap(({ steps, old, new: now }) => (steps[0] === property ? [old, now] : []));
-  return values.some((value) => value?.type === "number" && /(?:\d\D?){16}|e/i.test(value.text ?? ""));
+  const tokens = values.flatMap((value) => tokenize(value?.text ?? ""));
+  return tokens.some((token) => /^-?\d/.test(token) && /(?:\d\D?){16}|e/i.test(token));
+}
+
+/** The two documents of a test. */
+export function documentsOf(differing: readonly Differing[]): Unwrapped {
+  const sideOf = (side: "oldValue" | "newValue") =>
+    Object.fromEntries(
+      differing.flatMap((change) => (side in change ? [[change.property, change[side]]] : [])),
+    );
+  return { old: sideOf("oldValue"), now: sideOf("newValue") };
+}
+
+/** The properties that change in a test. Its documents are compared anew, because the originals may have other shapes. */
+export function changedBetween(old: object, now: object, options: Options): string[] {
+  const json = (document: object) => buffer(JSON.stringify(document));
+  const given = checkedOptions(options);
+  const handle = call(
+    ({ ComparisonHandle }) => new ComparisonHandle(json(old), json(now), true, true, ...optionBuffers(given)),
+  );
+  try {
+    return call(() => handle.changedProperties(0) as Differing[]).map(({ property }) => property);
+  } finally {
+    handle.free();
+  }
 }

@@ -6,6 +6,7 @@
 use super::{AlignedPair, NEW, OLD};
 use crate::read::sides::REQUEST_KEYS;
 use crate::schema::Options;
+use json_diff::json::Document;
 use json_diff::path::{Path, PathSyntax, Step};
 use resource_diff::rules::Rules;
 use resource_diff::syntax::cursor::Cursor;
@@ -29,6 +30,14 @@ fn is_label_named(rules: &Rules, options: &Options) -> bool {
 }
 
 impl AlignedPair {
+    /// The JSON of the old and the new input without their labels, but otherwise not aligned.
+    pub fn unlabeled<'d>(&self, inputs: [&'d Document; 2]) -> [&'d str; 2] {
+        [OLD, NEW].map(|side| {
+            let node = self.labels[side].find(inputs[side]).unwrap_or(inputs[side].root());
+            inputs[side].raw(node)
+        })
+    }
+
     /// Returns `None` if the documents are not labeled. `rules` are the user's.
     pub fn remove_labels(&mut self, rules: &Rules, options: &Options) -> Option<()> {
         let roots = self.roots();
