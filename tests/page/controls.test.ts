@@ -18,7 +18,8 @@ const CONTROLS: Record<string, () => Promise<unknown>> = {
   Normalize: () => click(/^Normalize.*mode/),
   "a key's menu": () => shown.classify("lanes", "immutable"),
   "a named element's menu": () => shown.classify("env[0].value", "immutable"),
-  "On change, inside a string": () => shown.setCost("retry.limit", "immutable"),
+  "a menu inside a string": () => shown.classify("retry.limit", "immutable"),
+  "the menu of a key that only Old has": () => shown.mutability("uid").selectOption("immutable"),
   "the remedy": () => click(/^Try /),
 };
 
@@ -86,7 +87,7 @@ test.each(Object.entries(CONTROLS).map(([name, use], seed) => ({ name, use, seed
 /** The code, its forecast and the rule file. */
 async function generated(): Promise<string[]> {
   const texts = [];
-  for (const kind of ["typescript", "python", "rules"]) {
+  for (const kind of ["package", "typescript", "python", "rules"]) {
     await shown.openExport(kind);
     texts.push(await shown.exportedText(), ...(await page.locator("#export .result").allInnerTexts()));
     await page.keyboard.press("Escape");
@@ -124,10 +125,10 @@ test("an edit after a remedy does change the generated code", async () => {
   await page.keyboard.press("Escape");
 });
 
-test("On change parses the string that its path is in", async () => {
+test("a menu parses the string that its path is in", async () => {
   await site.page();
   await shown.compare('{"retry": "{\\"limit\\": 1}"}', '{"retry": "{\\"limit\\": 2}"}');
-  const { verdict } = await shown.after(() => shown.setCost("retry.limit", "immutable"));
+  const { verdict } = await shown.after(() => shown.classify("retry.limit", "immutable"));
   expect(verdict.action).toBe("replace");
 });
 
@@ -158,7 +159,7 @@ test("an answer does not scroll a page that only embeds the element", async () =
   await site.tab();
 });
 
-test("On change matches a list by the name in its path", async () => {
+test("a menu matches a list by the name in its path", async () => {
   const side = (value: string) =>
     JSON.stringify({
       env: [
@@ -168,7 +169,7 @@ test("On change matches a list by the name in its path", async () => {
     });
   await site.page();
   await shown.compare(side("80"), side("81"));
-  await shown.after(() => shown.setCost("env[0].value", "immutable"));
+  await shown.after(() => shown.classify("env[0].value", "immutable"));
 
   expect(JSON.parse(await shown.rules())).toEqual({
     "*": { env: "keyed(name)", 'env[name="PORT"].value': "immutable" },
@@ -184,25 +185,4 @@ test("only Pulumi's own key has no menu", async () => {
 
   expect(await shown.mutability("dns__provider").count()).toBe(1);
   expect(await shown.mutability("__provider").count()).toBe(0);
-});
-
-test("each control of a row changes only its own keywords", async () => {
-  await site.page();
-  await shown.compare('{"conn": "horse"}', '{"conn": "staple"}', '{"*": {"conn": ["secret", "default(1)"]}}');
-  const keywords = async () => [JSON.parse(await shown.rules())["*"].conn].flat().sort();
-  const row = shown.row("conn");
-
-  await shown.after(() => shown.setCost("conn", "immutable"));
-  await shown.after(() => shown.compareAs("conn", "trim"));
-  await shown.after(() => row.getByRole("combobox", { name: "Scope" }).selectOption("write-only"));
-  expect(await keywords()).toEqual(["default(1)", "immutable", "secret", "trim", "write-only"]);
-  expect(await row.innerText()).not.toContain("horse");
-
-  await shown.after(() => row.getByRole("checkbox", { name: "Secret" }).click());
-  await shown.after(() => shown.setCost("conn", "mutable"));
-  expect(await keywords()).toEqual(["default(1)", "mutable", "trim", "write-only"]);
-
-  await shown.after(() => row.getByRole("checkbox", { name: "Secret" }).click());
-  await shown.after(() => shown.setCost("conn", ""));
-  expect(await keywords()).toEqual(["default(1)", "secret", "trim", "write-only"]);
 });

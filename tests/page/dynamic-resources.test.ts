@@ -38,8 +38,7 @@ test("one button opens the state and the inputs, from which diff() finds no chan
   expect(await shown.mutability("name").inputValue()).toBe("");
 
   await shown.after(() => button("The service sets it").click());
-  await button("Generate diff()").click();
-  await page.locator("pre.preview").waitFor();
+  await shown.openExport("typescript");
   expect(await shown.attributes(".result.calm", "data-result")).toEqual(["existing", "after-outputs"]);
 });
 

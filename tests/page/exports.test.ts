@@ -19,7 +19,7 @@ const shown = await site.tab();
 
 beforeEach(() => site.page());
 
-type Tab = "Markdown" | "Rules" | "JSON report" | "TypeScript" | "Python";
+type Tab = "Markdown" | "Rules" | "JSON report" | "Pulumi TypeScript" | "Pulumi Python";
 /** The exports for every input. Code is generated only for two documents. */
 const TABS: readonly Tab[] = ["Markdown", "Rules", "JSON report"];
 

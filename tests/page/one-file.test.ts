@@ -138,7 +138,7 @@ describe("the frame", () => {
     await frame.getByRole("button", { name: "Copy", exact: true }).click();
     await expect
       .poll(() => frame.locator("#export [role=status]").innerText())
-      .toMatch(/^Copied: TypeScript/);
+      .toMatch(/^Copied: npm package/);
   });
 
   test("answers once, and never about the reader's own input or rules", async () => {

@@ -39,15 +39,13 @@ test("without a mouse", async () => {
   await keyboard.press("Tab");
   expect(await focused()).toBe("Equivalent: details for cleanup_policy");
   await keyboard.press("Enter");
-  await shown.comparison("cleanup_policy").waitFor();
+  await shown.row("cleanup_policy").locator(".choices").waitFor();
   await keyboard.press("Tab");
   expect(await focused()).toBe("Mutability: cleanup_policy");
   await keyboard.press("Tab");
+  expect(await focused()).toBe("If omitted: cleanup_policy");
   await keyboard.press("Tab");
-  expect(await focused()).toBe("On change: cleanup_policy");
-  await keyboard.press("Tab");
-  expect(await focused()).toBe("Compare as: cleanup_policy");
-  const chosen = await shown.after(() => keyboard.press("Home"));
+  const chosen = await shown.after(() => keyboard.press("Enter"));
   expect(chosen.verdict.replaces).toEqual(["cleanup_policy"]);
   const undone = await shown.after(() => keyboard.press("ControlOrMeta+z"));
   expect(undone.verdict.action).toBe("no-op");

@@ -34,8 +34,8 @@ describe("the topic", () => {
     expect(told.verdict.deleteBeforeReplace).toBe(deletesFirst);
     expect(await shown.page.locator(".stables").innerText()).toMatch(/bootstrap_url, created_at$/);
     if (edit === "retention left out") {
-      const isComputed = await shown.serviceCheckbox("retention_ms");
-      expect(await isComputed.isChecked()).toBe(true);
+      const ifOmitted = await shown.openKey("retention_ms");
+      expect(await ifOmitted.inputValue()).toBe("computed");
       await shown.openOptions();
       const inputs = await shown.after(() => shown.page.locator("#oldIs").selectOption("inputs"));
       expect(inputs.verdict.action).toBe("update");
@@ -61,12 +61,12 @@ describe("choices in a row", () => {
     const before = await shown.rules();
     const undo = shown.page.getByRole("button", { name: "Undo", exact: true });
     expect(await undo.isDisabled()).toBe(true);
-    const exact = await shown.after(() => shown.compareAs("partitions", ""));
+    const exact = await shown.after(() => shown.undoRule("partitions"));
     expect(await undo.isDisabled()).toBe(false);
     expect(exact.verdict.action).toBe("update");
     expect(await shown.actions()).toEqual(["replace", "no-op"]);
     expect(await shown.page.locator(".outcomes b").allInnerTexts()).toEqual(["Replace", "No change"]);
-    const costly = await shown.after(() => shown.setCost("partitions", "immutable"));
+    const costly = await shown.after(() => shown.classify("partitions", "immutable"));
     expect([costly.verdict.action, await shown.replaces()]).toEqual(["replace", ["partitions"]]);
     expect(await shown.rules()).toBe(before.replace('["integer", "increase-only"]', '"immutable"'));
     await expect.poll(() => shown.page.locator("#status").innerText()).toMatch(/^Spurious replacement/);
@@ -79,8 +79,8 @@ describe("choices in a row", () => {
   });
 
   test("a row stays where it is, and keeps the focus", async () => {
-    const select = shown.comparison("retention_ms");
-    await shown.after(() => shown.compareAs("retention_ms", ""));
+    const select = shown.mutability("retention_ms");
+    await shown.after(() => shown.classify("retention_ms", "immutable"));
     expect((await shown.rows()).map((row) => row.split(" | ")[0]).slice(0, 3)).toEqual([
       "cleanup_policy",
       "partitions",
@@ -108,7 +108,7 @@ describe("choices in a row", () => {
         .click(),
     );
     expect(accepted.verdict.action).toBe("no-op");
-    expect(await shown.comparison("delivery_policy").inputValue()).toBe("case-insensitive");
+    expect(await shown.row("delivery_policy").locator(".rule code").innerText()).toBe("case-insensitive");
     expect(await shown.page.locator(".suggestion").count()).toBe(0);
   });
 
@@ -117,13 +117,10 @@ describe("choices in a row", () => {
     const told = await shown.after(() => shown.fill("rules", '{"topic": {"retention_ms": "immutable"}}'));
     expect(told.verdict.replaces).toEqual(["retention_ms"]);
     expect(await shown.mutability("retention_ms").inputValue()).toBe("immutable");
-    await shown.open("retention_ms");
-    expect(await shown.cost("retention_ms").inputValue()).toBe("immutable");
     await shown.fill("rules", '{"topic": {"retention_ms": "imutable"}}');
     await shown.page.locator("#rules-problem .problem").waitFor();
     expect(await shown.page.locator("#rules-problem").innerText()).toMatch(/^Line 1, column 28: /);
     expect(await shown.page.locator(".staleness").innerText()).toContain("rules");
     expect(await shown.mutability("retention_ms").isDisabled()).toBe(true);
-    expect(await shown.cost("retention_ms").isDisabled()).toBe(true);
   });
 });

@@ -27,20 +27,20 @@ describe("hostile keys", () => {
     await shown.after(() => shown.fill("new", document("1")));
     expect([await shown.page.locator("#type").inputValue(), await shown.rules()]).toEqual(["", "{}"]);
     expect(await shown.page.locator(".path").allInnerTexts()).toEqual(PATHS);
-    let last = await shown.after(() => shown.compareAs("__proto__", "integer"));
+    let last = await shown.after(() => shown.normalize("__proto__"));
     expect(last.counts).toMatchObject({ spurious: 1, real: KEYS.length - 1 });
     for (const path of PATHS.slice(1)) {
-      last = await shown.after(() => shown.compareAs(path, "integer"));
+      last = await shown.after(() => shown.normalize(path));
     }
     expect([last.verdict.action, last.counts.spurious]).toEqual(["no-op", KEYS.length]);
     for (const [at, path] of PATHS.entries()) {
-      const told = await shown.after(() => shown.compareAs(path, ""));
+      const told = await shown.after(() => shown.undoRule(path));
       expect(told.counts.real).toBe(1);
       const { verdict } = await shown.after(() => shown.classify(path, "immutable"));
       expect(verdict.replaces).toEqual([KEYS[at]]);
       expect(await shown.page.locator(".verdict img").count()).toBe(0);
-      await shown.after(() => shown.setCost(path, ""));
-      await shown.after(() => shown.compareAs(path, "integer"));
+      await shown.after(() => shown.classify(path, ""));
+      await shown.after(() => shown.normalize(path));
     }
     expect(await shown.page.locator("tbody img").count()).toBe(0);
   });

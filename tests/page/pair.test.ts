@@ -100,7 +100,8 @@ describe("the resource type", () => {
     const { verdict } = await shown.after(() => option.click());
     expect([verdict.replaces, await outcomes()]).toEqual([["storage_encrypted"], ["Replacement"]]);
     expect(await texts(".mutability")).toEqual([]);
-    const overruled = await shown.after(() => shown.setCost("storage_encrypted", "mutable"));
+    await shown.open("storage_encrypted");
+    const overruled = await shown.after(() => shown.classify("storage_encrypted", "mutable"));
     expect([overruled.verdict.action, await rules()]).toEqual([
       "update",
       { aws_db_instance: { storage_encrypted: "mutable" } },
@@ -446,23 +447,23 @@ describe("keys that only Old has", () => {
 
   test("can be answered one by one, with the rest removed", async () => {
     await compare('{"id": "x", "note": "y", "n": 1}', '{"n": 1}');
-    const checkbox = await shown.serviceCheckbox("id");
-    await shown.after(() => checkbox.press("Space"));
+    const ifOmitted = await shown.openKey("id");
+    await shown.after(() => ifOmitted.selectOption("computed"));
     await shown.after(() => button("I removed the rest").click());
 
     await expect.poll(() => shown.rows()).toEqual(['note | "y" | not set | Removed']);
     expect(await rules()).toEqual({ "*": { id: "computed" } });
   });
 
-  test("are checked if Old is state, and get rules once one is unchecked", async () => {
+  test("are set by the service if Old is state, and get rules once one is not", async () => {
     await compare('{"id": "x", "note": "y", "n": 1}', '{"n": 1}');
     await shown.after(() => shown.set({ oldIs: "state" }));
     expect(await pressed()).toEqual(["The service sets them"]);
 
-    const checkbox = await shown.serviceCheckbox("note");
-    await checkbox.click();
+    const ifOmitted = await shown.openKey("note");
+    await ifOmitted.selectOption("");
     await expect.poll(rules).toEqual({ "*": { id: "computed" } });
-    await expect.poll(() => checkbox.isChecked()).toBe(false);
+    await expect.poll(() => ifOmitted.inputValue()).toBe("");
   });
 
   test("stay redacted when they are computed", async () => {

@@ -310,7 +310,7 @@ test("no request is made while a plan is analyzed", async () => {
   page.on("request", (request) => asked.push(request.url()));
   await page.context().setOffline(true);
   await inspector.showRow();
-  await inspector.compareAs("partitions", "integer");
+  await inspector.normalize("partitions");
   await expect.poll(inspector.equivalentAddresses).toContain("store_topic.events");
   expect(asked.filter((url) => !url.startsWith("blob:"))).toEqual([]);
   const stored = () => [Object.keys(localStorage), sessionStorage.length];

@@ -59,7 +59,7 @@ const STATES: Record<string, () => Promise<unknown>> = {
   },
   "rule controls": async () => {
     await inspector.showRow();
-    await inspector.compareAs("partitions", "integer");
+    await inspector.normalize("partitions");
     await expect.poll(inspector.equivalentAddresses).toContain("store_topic.events");
   },
   "a fold": async () => {

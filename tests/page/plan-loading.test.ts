@@ -49,7 +49,7 @@ describe("the rows that a batch leaves out", () => {
     await showMore.click();
     await expect.poll(() => drift.count()).toBe(3);
 
-    await inspector.compareAs("partitions", "integer", await inspector.open("store_topic.events"));
+    await inspector.normalize("partitions", await inspector.open("store_topic.events"));
     await expect.poll(inspector.equivalentAddresses).toContain("store_topic.events");
     expect(await drift.count()).toBe(3);
   });

@@ -16,7 +16,7 @@ describe("rules", () => {
     await inspector.showRow();
     const before = [await inspector.totals(), await inspector.filters()];
 
-    await inspector.compareAs("partitions", "integer");
+    await inspector.normalize("partitions");
     await expect
       .poll(inspector.equivalentAddresses)
       .toEqual(["store_topic.orders", "store_view.latest", "store_topic.events"]);
@@ -34,7 +34,7 @@ describe("rules", () => {
 
   test("keep the order of the rows, and apply to the next plan", async () => {
     await inspector.showRow();
-    await inspector.compareAs("partitions", "integer");
+    await inspector.normalize("partitions");
     await expect.poll(inspector.equivalentAddresses).toContain("store_topic.events");
     expect(await inspector.addresses()).toEqual(ROWS);
 
@@ -52,13 +52,13 @@ describe("rules", () => {
     );
     const [first, second] = [await inspector.open("a.x"), await inspector.open("b.x")];
 
-    await inspector.compareAs("port", "integer", first);
+    await inspector.normalize("port", first);
     await expect.poll(inspector.equivalentAddresses).toEqual(["a.x"]);
     expect(await rules()).toEqual({ a: { port: "integer" } });
     expect(await second.locator(".choices").count()).toBe(0);
 
     await inspector.expand("port", second);
-    expect(await second.getByRole("combobox", { name: "Compare as" }).inputValue()).toBe("");
+    expect(await second.getByRole("button", { name: /^Normalize/ }).count()).toBe(1);
 
     await page.keyboard.press("x");
     await expect.poll(inspector.equivalentAddresses).toEqual(["a.x", "b.x"]);
@@ -69,7 +69,7 @@ describe("rules", () => {
   test("with a higher cost than the plan's do not explain its action", async () => {
     await inspector.showRow(terraformPlan(), "store_bucket.logs");
     await inspector.expand("days");
-    await choose(shown.cost("days"), "immutable");
+    await choose(shown.mutability("days"), "immutable");
     await expect.poll(inspector.status).toContain("not affected");
     expect(await shown.row("days").locator(".flag").count()).toBe(0);
   });
@@ -87,7 +87,7 @@ describe("rules", () => {
       });
     await shown.compare(state("6"), state(6));
     await inspector.open();
-    await inspector.compareAs("partitions", "integer");
+    await inspector.normalize("partitions");
     await expect.poll(inspector.status).toBe("Rules changed: UPDATE IN PLACE → NO CHANGE");
   });
 
@@ -96,7 +96,7 @@ describe("rules", () => {
     await shown.openOptions();
     await shown.fill("rules", '{"store_topic.events": {}}');
     await inspector.open("store_topic.events");
-    await inspector.compareAs("partitions", "integer");
+    await inspector.normalize("partitions");
     await expect
       .poll(async () => JSON.parse(await shown.rules()))
       .toEqual({

@@ -57,8 +57,8 @@ test("answers by keyboard alone give a complete diff()", { tags: "journey" }, as
     partitions: "I",
     retention_ms: "M",
   };
-  const checkbox = await shown.serviceCheckbox("bootstrap_url");
-  await shown.after(() => checkbox.press("Space"));
+  const ifOmitted = await shown.openKey("bootstrap_url");
+  await shown.after(() => ifOmitted.press("S"));
   await shown.after(() => button("The service sets them").press("Enter"));
   for (const [key, letter] of Object.entries(typed)) {
     await shown.after(() => shown.mutability(key).press(letter));

@@ -86,7 +86,7 @@ describe("a row expands", () => {
   test("and stays current when the rules change", async () => {
     await compare({ a: "1" }, { a: 1 });
     expect(await look("a")).toContain("suggested rule");
-    await shown.after(() => shown.compareAs("a", "number"));
+    await shown.after(() => shown.normalize("a"));
     await expect.poll(() => read("a")).not.toContain("suggested rule");
   });
 

@@ -64,16 +64,15 @@ test.each<Parameters<typeof control>>([
   ["button", "Show the values of password"],
   ["button", "Share"],
   ["combobox", "Mutability: mode"],
-  ["combobox", "On change: pin"],
-  ["combobox", "Compare as: pin"],
+  ["combobox", "If omitted: pin"],
+  ["combobox", "If omitted: id"],
   ["combobox", "Match the elements of disks"],
   ["checkbox", "Unique: pin"],
   ["checkbox", "Stable: pin"],
-  ["checkbox", "Set by the service"],
 ])("the %s %s waits", async (role, name) => {
   await shown.open("pin");
   await shown.showOtherKeys();
-  await shown.serviceCheckbox("id");
+  await shown.openKey("id");
   const waiting = control(role, name).first();
   const before = await stateOf(waiting);
   await waiting.focus();

@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from "playwright-core";
 import { beforeEach } from "vitest";
-import { choose, exactly, type Shown, Site, VIEWPORT } from "./page.js";
+import { exactly, type Shown, Site, VIEWPORT } from "./page.js";
 import { terraformPlan } from "./plan.js";
 
 export const PHONE = { width: 390, height: 844 };
@@ -131,9 +131,9 @@ export class PageInspector extends Inspector {
     return difference;
   }
 
-  async compareAs(path: string, keyword: string, scope?: Locator): Promise<void> {
+  async normalize(path: string, scope?: Locator): Promise<void> {
     const difference = await this.expand(path, scope);
-    await choose(difference.getByRole("combobox", { name: "Compare as" }), keyword);
+    await difference.getByRole("button", { name: /^Normalize/ }).click();
   }
 }
 

@@ -1,10 +1,28 @@
-import type { WordDescription } from "whyreplace";
+import type { Family, WordDescription } from "whyreplace";
 import { CATALOGUE } from "whyreplace/catalogue";
+import { parseJson } from "#package/view/values/json-format.js";
 
-export const KEYWORDS: readonly WordDescription[] = CATALOGUE;
+/** For `keyed(name)`, returns `keyed`. */
+export const keywordName = (keyword: string): string => keyword.replace(/\(.*/s, "").trim();
 
-/** Looks up a rule keyword such as `keyed(name)`, ignoring its arguments. */
-export function describeKeyword(keyword: string): WordDescription | undefined {
-  const name = keyword.split("(", 1)[0]?.trim();
-  return KEYWORDS.find((entry) => entry.name === name);
+/** Looks up a rule keyword, ignoring its arguments. */
+export const describeKeyword = (keyword: string): WordDescription | undefined =>
+  CATALOGUE.find(({ name }) => name === keywordName(keyword));
+
+export const namesInFamily = (wanted: Family): string[] =>
+  CATALOGUE.filter(({ family }) => family === wanted).map(({ name }) => name);
+
+/** The keywords of a rule that make values equal. Beside `optional`, a `default` says what omitting the key means. */
+export function normalizersIn(keywords: readonly string[]): string[] {
+  const isOptional = keywords.some((keyword) => keywordName(keyword) === "optional");
+  const equalities = keywords.filter((keyword) => describeKeyword(keyword)?.family === "equality");
+  return equalities.filter((keyword) => !(isOptional && keywordName(keyword) === "default"));
+}
+
+const MAX_ARGUMENT_LENGTH = 120;
+
+/** Returns some JSON if it is a short string, a number or a Boolean, and so suits a keyword such as `default`. */
+export function scalarArgument(json: string | null | undefined): string | undefined {
+  if (!json || json.length > MAX_ARGUMENT_LENGTH) return undefined;
+  return ["string", "number", "boolean"].includes(typeof parseJson(json)) ? json : undefined;
 }

@@ -6,6 +6,7 @@ import { openKeyViews } from "#package/view/pair/open-keys.js";
 import { unlistedKeys } from "../report/presenter.js";
 import type { QuestionKey } from "../report/types.js";
 import { pairOptions, type Settings } from "./inputs.js";
+import { scalarArgument } from "./keywords.js";
 import { filterKeywords, parseRules } from "./rule-edits.js";
 
 const MASKING_KEYWORDS: readonly string[] = ["secret", "hashed"];
@@ -27,12 +28,19 @@ export function questionKeys(report: Comparison, settings: Settings): QuestionKe
   // Once the keys count as removed, an inferred type skips those that it computes. Mark them separately, so
   // that they are not taken for the user's answer that the service sets them.
   const byType = new Set(settings.oldIs === "inputs" ? report.conclusion.inferred?.unset : []);
-  const keysOf = (comparison: Comparison) =>
-    openKeyViews(comparison, {}).map((key) => {
+  const keysOf = (comparison: Comparison) => {
+    const views = openKeyViews(comparison, {});
+    const texts = new Map(
+      views.length > 0 ? comparison.findings.map(({ path, old }) => [path, old?.text]) : [],
+    );
+    return views.map((key) => {
       const isSkipped = key.paths.every((path) => skipped.has(path));
       const isComputedByType = isSkipped && key.paths.some((path) => byType.has(path));
-      return { ...key, isComputed: isSkipped && !isComputedByType, isComputedByType };
+      const [text, ...others] = new Set(key.paths.map((path) => texts.get(path) ?? undefined));
+      const value = others.length === 0 ? scalarArgument(text) : undefined;
+      return { ...key, value, isComputed: isSkipped && !isComputedByType, isComputedByType };
     });
+  };
 
   const hasAnswers = rules !== settings.rules || settings.oldIs !== undefined;
   if (!hasAnswers) return keysOf(report);
