@@ -63,7 +63,7 @@ const IN_RULES: ReadonlySet<string> = new Set([
 ]);
 
 const KINDS =
-  "Expected a rule set in JSON or YAML, a Databricks resources.yml, a Pulumi package schema, or the output of `terraform providers schema -json`.";
+  "Expected a rule set in JSON or YAML, a Databricks rule file, a Pulumi package schema, or the output of `terraform providers schema -json`.";
 
 function messagesOf(diagnostics: readonly Diagnostic[]): string[] {
   const lines = diagnostics.slice(0, PRINTED).map((each) => diagnosticLine(each, "rule files"));

@@ -1,4 +1,4 @@
-// Snippets for Databricks bundles: `databricks.yml`, and `resources.yml` for contributors to the CLI.
+// Snippets for Databricks bundles: `databricks.yml`, and a type's rule file for contributors to the CLI.
 
 import type { FixedProperty } from "../generated/types.js";
 import type { Snippet } from "../model/fix.js";
@@ -8,13 +8,13 @@ import type { AdviceTarget, ToolAdvice } from "./tool-advice.js";
 
 export const DATABRICKS: ToolAdvice = {
   assign: (target, { properties }) => [yaml(target, properties.flatMap(lines))],
-  ignore: ({ type }, properties) => [
+  ignore: (_, properties) => [
     {
       language: "yaml",
       code: [
-        "# In the Databricks CLI's resources.yml, not in databricks.yml",
+        "# In the Databricks CLI's rule file for this type, not in databricks.yml",
         ...nested(
-          ["resources", type, "ignore_remote_changes"],
+          ["ignore_remote_changes"],
           properties.flatMap((property) => [
             `- field: ${YAML.text(pathOf({ ...property, form: "attribute" }))}`,
             "  reason: managed",

@@ -11,7 +11,7 @@ use json_diff::json::{Document, Limits, ParseFailure, Source};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RuleFileFormat {
-    /// The `resources.yml` of Databricks' direct engine, or one resource's rules.
+    /// A rule file of Databricks' direct engine, for one resource type or for all.
     Databricks,
     PulumiSchema,
     TerraformSchema,
@@ -68,7 +68,7 @@ fn add_rules(
         Some(RuleFileFormat::PulumiSchema) => pulumi::rule_file::read(&mut reader),
         Some(RuleFileFormat::TerraformSchema) => terraform::rule_file::read(&mut reader),
         None => {
-            let message = "unrecognized rule file; expected a Databricks resources.yml, a Pulumi package \
+            let message = "unrecognized rule file; expected a Databricks rule file, a Pulumi package \
                            schema, or the output of `terraform providers schema -json`";
             reader.report(Code::RuleFileUnknown, message.to_owned());
         }

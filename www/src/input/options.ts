@@ -109,7 +109,7 @@ function fileView({ name, diagnostics, loaded }: LoadedRuleFile): View {
     : "";
   const outcome = loaded
     ? `loaded ${count(loaded.rules, "rule")} for ${count(loaded.types, "type")}.${skipped}`
-    : "not loaded. Expected a JSON or YAML rule set, a Databricks resources.yml, or a Pulumi or Terraform provider schema.";
+    : "not loaded. Expected a JSON or YAML rule set, a Databricks rule file, or a Pulumi or Terraform provider schema.";
   return html`<li data-loaded=${loaded !== null}>
     <b dir="auto">${name}</b>: ${outcome}
     ${diagnostics.slice(0, MAX_FILE_NOTES).map(({ message }) => note(message))}
