@@ -16,6 +16,7 @@ const actions = (text: string) =>
   review(text).resources.map(({ stack, address, happens }) => `${stack} ${address} ${happens?.action}`);
 const errors = (text: string) =>
   review(text).diagnostics.flatMap(({ severity, code }) => (severity === "error" ? code : []));
+const paths = (text: string) => review(text).resources.map(({ constructPath }) => constructPath);
 const resource = (text: string, id: string) => review(text).resources.find(({ address }) => address === id);
 const values = (text: string, id: string) =>
   Object.fromEntries(
@@ -37,6 +38,24 @@ test("a Lambda version that has a successor is not restored", () => {
     ]
   `);
   expect(advice("Other").map(({ kind }) => kind)).toEqual(["forget"]);
+});
+
+test("in an earlier version's path, a construct with the name of its stack is kept", () => {
+  const text = stack("Shop", "[+] AWS::SQS::Queue Shop/Jobs ShopJobs022CAADF") + closing(1);
+  expect(paths(text)).toEqual(["Shop/Shop/Jobs"]);
+});
+
+test("a stack named Properties can lose its protection", () => {
+  const text = recorded("protection-off")
+    .replaceAll("Shop", "Properties")
+    .replace(/ \(aws:.*/, "");
+  expect(review(text).stacks).toMatchObject([
+    { name: "Properties", complete: true, removedProtections: [{ address: null }] },
+  ]);
+});
+
+test("an unknown stack property passes no gate", () => {
+  expect(gate(recorded("protection-off").replace("TerminationProtection", "StackPolicy"), "destroy")).toBe(2);
 });
 
 describe("recorded output", () => {
@@ -63,6 +82,12 @@ describe("recorded output", () => {
     ["mangled", 2, 2],
     ["quiet", 2, 2],
     ["security-only", 2, 2],
+    ["protection-off", 0, 0],
+    ["protection-only", 0, 0],
+    ["protection-quiet", 0, 0],
+    ["whole-paths", 1, 1],
+    ["whole-paths-nested", 2, 2],
+    ["fail-on-destructive", 1, 1],
   ])("%s: --fail-on destroy exits with %i, and data-loss with %i", (name, destroy, dataLoss) => {
     const text = recorded(name);
     expect([detect(text).format, gate(text, "destroy"), gate(text, "data-loss")]).toEqual([
@@ -70,6 +95,26 @@ describe("recorded output", () => {
       destroy,
       dataLoss,
     ]);
+  });
+
+  test.each([
+    ["protection-off", { Shop: 1 }],
+    ["protection-only", { Shop: 1, Web: 0, Mail: 0 }],
+    ["protection-quiet", { Shop: 1, Web: 0 }],
+  ])("%s: `Stack Properties` is a section with the removed protections %j", (name, expected) => {
+    const { stacks } = review(recorded(name));
+    const counts = stacks.map((each) => [each.name, each.removedProtections?.length ?? 0]);
+    expect([Object.fromEntries(counts), errors(recorded(name))]).toEqual([expected, []]);
+  });
+
+  test("a construct's path has its stack once", () => {
+    expect(paths(recorded("whole-paths"))).toEqual([
+      "Shop/Orders",
+      "Shop/Shop/Jobs",
+      "Prod/Web/Carts",
+      "Prod/Web/Jobs",
+    ]);
+    expect(paths(recorded("whole-paths-nested"))).toContain("Shop-DataNestedStack-1A2B3C/Data/Orders");
   });
 
   test("values are read from every kind of line", () => {

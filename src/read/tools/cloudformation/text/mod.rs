@@ -19,7 +19,7 @@ use crate::model::Truth;
 use crate::read::tools::common::failure::FailureDetector;
 use crate::read::tools::common::log::{LogLine, LogStream};
 use crate::read::tools::common::text_plan::TextPlan;
-use crate::schema::{Action, Confidence};
+use crate::schema::{Action, Confidence, RemovedProtection};
 use declarations::PrintedDeclaration;
 use json_diff::diagnostic::{Code, Problem, Span};
 use line::{Branch, DiffHeader, DiffLine, declaration_kind};
@@ -35,7 +35,9 @@ pub fn detect(streams: &[LogStream]) -> Confidence {
         match DiffLine::parse(&line.text) {
             Some(DiffLine::Resource(_) | DiffLine::Closing(_)) => return Confidence::Certain,
             Some(DiffLine::Declaration(..)) if has_change(&line.text) => return Confidence::Certain,
-            Some(DiffLine::NoDifferences | DiffLine::Output(..)) => confidence = Confidence::Likely,
+            Some(DiffLine::NoDifferences | DiffLine::Output(..) | DiffLine::Protection { .. }) => {
+                confidence = Confidence::Likely;
+            }
             None if is_forcing(line) => confidence = Confidence::Likely,
             _ => {}
         }
@@ -147,6 +149,8 @@ struct RunState<'t> {
     count: usize,
     stage: StackStage,
     section: &'t str,
+    /// The last stack whose name a construct path started with. The paths of its nested stacks start with it too.
+    root_stack: Option<&'t str>,
     /// Whether the last line was the `Resources` heading, which is printed only with an entry.
     awaits_resource: bool,
 }
@@ -178,7 +182,8 @@ impl<'t> DiffReader<'_, 't> {
             match DiffLine::parse(&first.text) {
                 Some(kind) => {
                     first.claim();
-                    self.block(kind, &block[1..], first.span());
+                    let next = lines.first().and_then(|line| DiffLine::parse(&line.text));
+                    self.block(kind.before(next), &block[1..], first.span());
                 }
                 None => self.stray_lines(block),
             }
@@ -219,6 +224,11 @@ impl<'t> DiffReader<'_, 't> {
                 if self.changed_stack(span).add_output(mark, entry).is_none() {
                     self.damaged(span);
                 }
+            }
+            DiffLine::Protection { is_removed } => {
+                let stack = self.changed_stack(span).index;
+                let removed = is_removed.then_some(RemovedProtection { address: None, is_certain: true });
+                self.plan.stacks[stack].removed_protections.extend(removed);
             }
             DiffLine::Omitted => {
                 let problem =
@@ -311,7 +321,21 @@ impl<'t> DiffReader<'_, 't> {
         } else if tree.changed.iter().any(|(name, _)| *name == "Condition") {
             self.omits(&format!("the `Condition` of `{id}` changes"), span);
         }
-        self.changed_stack(span).resources.push((header, tree));
+
+        let path = self.path_in_stack(&header).unwrap_or(header.path);
+        self.changed_stack(span).resources.push((DiffHeader { path, ..header }, tree));
+    }
+
+    /// In the stack `Prod/Web`, the CDK prints `Prod/Web/Store`. Before version 2.1151, it omitted the first part.
+    fn path_in_stack(&mut self, header: &DiffHeader<'t>) -> Option<&'t str> {
+        let name = self.stacks.last()?.name?;
+        if let Some(path) = header.path_below(name) {
+            self.run.root_stack = Some(name);
+            return Some(path);
+        }
+
+        let shortened_name = name.split_once('/').map(|(_, rest)| rest);
+        [self.run.root_stack, shortened_name].into_iter().flatten().find_map(|scope| header.path_below(scope))
     }
 
     fn begin_stack(&mut self, name: Option<&'t str>, span: Span) {

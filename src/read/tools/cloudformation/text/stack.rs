@@ -154,7 +154,7 @@ fn definition(stack: Option<&str>, header: &DiffHeader, tree: &PropertyTree, sid
     let mut definition = Definition::new(header.r#type.to_owned(), Expr::Map(body), true.into());
     definition.references.extend(tree.references.iter().cloned());
     if !header.path.is_empty() {
-        let name = path_in_stack(stack, header.path);
+        let name = header.path;
         definition.printed_path = Some(match stack {
             Some(stack) => [stack, name].join("/"),
             None => name.to_owned(),
@@ -162,12 +162,6 @@ fn definition(stack: Option<&str>, header: &DiffHeader, tree: &PropertyTree, sid
         definition.printed_name = Some(name.to_owned());
     }
     definition
-}
-
-/// The CDK omits only the first part of a path, so in the stack `Prod/Web` it prints `Web/Store`.
-fn path_in_stack<'p>(stack: Option<&str>, path: &'p str) -> &'p str {
-    let in_stage = stack.and_then(|stack| stack.split_once('/')).map(|(_, rest)| rest);
-    in_stage.and_then(|rest| path.strip_prefix(rest)?.strip_prefix('/')).unwrap_or(path)
 }
 
 /// Records which properties change and which force replacement, and makes the action a replacement if any

@@ -45,7 +45,8 @@ pub fn construct_name<'r>(resource: &'r Transition) -> Option<&'r str> {
     Some(tails.find(|tail| starts_logical_id(tail, &resource.id)).unwrap_or(below_first))
 }
 
-fn starts_logical_id(path: &str, id: &str) -> bool {
+/// Whether a generated logical ID starts with the first part of a path.
+pub fn starts_logical_id(path: &str, id: &str) -> bool {
     let first = path.split('/').next().unwrap_or_default();
     let letters: String = first.chars().filter(char::is_ascii_alphanumeric).collect();
     let is_generated = id == letters || id.len() >= letters.len() + HASH_LENGTH;
