@@ -187,7 +187,18 @@ test("a dependent with an edit that may matter shows it in its one row", () => {
 describe("the headline", () => {
   const unexplained = { address: "t.x", actions: REPLACE, before: "{}", after: "{}" };
   const same = range(3, (index) => replaced(`t.r${index}`, "port", "1", "2"));
+  const deleted = (reason: string, ...addresses: string[]) =>
+    addresses.map((address) => ({
+      address,
+      actions: ["delete"],
+      before: JSON.stringify({ id: address }),
+      resource: { action_reason: `"delete_because_${reason}"` },
+    }));
+  const inModules = [1, 2].flatMap((index) => [`module.m[${index}].t.a`, `module.m[${index}].t.b`]);
   test.each([
+    [planOf(deleted("count_index", "t.a[1]", "t.a[2]", "t.a[3]")), "1 cause explains 3 destructive changes"],
+    [planOf(deleted("count_index", "t.a[1]", "t.a[2]", "t.b[1]")), "2 causes explain 3 destructive changes"],
+    [planOf(deleted("no_module", ...inModules)), "1 cause explains 4 destructive changes"],
     [DIAMOND, "1 cause explains 4 replacements"],
     [
       cascadePlan([root("t.a"), root("t.b", '"82"')], { "t.c": ["t.a", "t.b"] }),

@@ -2,7 +2,7 @@
 
 import type { Because } from "../../../generated/types.js";
 import { happensTo, isPast } from "../../../model/actions.js";
-import type { Resource } from "../../../model/report.js";
+import type { PlanCause, Resource } from "../../../model/report.js";
 import { pluralize } from "../../../text/strings.js";
 import { variantReader } from "../change/members.js";
 import { collapse } from "../outline/collapse.js";
@@ -40,13 +40,19 @@ const isReplaced = (resource: Resource): boolean =>
 /** Equal changes that share a row count once. Different values in different resources are separate edits. */
 function causeKeys({ roots, causes }: ChangeGroup): unknown[] {
   const [root] = roots;
-  if (causes.some(({ kind }) => kind !== "resource")) return causes;
+  if (causes.some(({ kind }) => kind !== "resource")) return causes.map((cause) => editKey(cause, root));
   if (isDeleted(root)) return causes;
 
   const variantOf = variantReader({});
   return roots.some((each) => each !== root && variantOf(each).key !== variantOf(root).key)
     ? collapse(roots)
     : [root];
+}
+
+/** The instances of a module that one smaller `count` removes each have a heading, but are one edit. */
+function editKey(cause: PlanCause, { stack }: Resource): unknown {
+  const call = cause.kind === "module-removal" ? cause.old?.match(/^(.+)\[\d+\]$/s)?.[1] : undefined;
+  return call === undefined ? cause : `${stack}\n${call}`;
 }
 
 /** An unknown value is only a symptom of a cause that the input does not show. */
