@@ -93,6 +93,7 @@ fn is_block(change: &ResourceChange, reviewed: &ReviewedResource, steps: &[Step]
     match &change.written {
         Some(written) if written.has_block(steps) => true,
         Some(written) if written.has_attribute(steps) => false,
+        _ if change.printed.is_list_attribute(&Path(steps.to_vec())) => false,
         _ => is_object_list(&reviewed.documents.old, steps) || is_object_list(&reviewed.documents.new, steps),
     }
 }

@@ -62,6 +62,7 @@ pub fn resource(
     };
     let omitted = omitted_members(header, &body);
     let shown_secrets = shown_secrets(r#type, &body.entries);
+    let list_attributes = list_attributes(&body.entries);
     let facts = writer.write(&DiffEntry {
         mark,
         is_block: true,
@@ -88,6 +89,7 @@ pub fn resource(
             valueless_changes: facts.valueless_changes,
             redacted_paths: facts.redacted_paths,
             set_paths: facts.set_paths,
+            list_attributes,
             unknown_map_entries: facts.unknown_map_entries,
             gaps: Gaps { omitted, ..facts.gaps },
             inexact_paths: facts.inexact_paths,
@@ -142,4 +144,24 @@ fn shown_secrets(r#type: &str, entries: &[DiffEntry]) -> Vec<Path> {
     let is_attribute =
         |name: &str| entries.iter().any(|entry| !entry.is_block && entry.key.as_deref() == Some(name));
     secrets::of_type(r#type).filter(|path| is_attribute(&path.first_name())).collect()
+}
+
+/// The keys that lead to the attributes of a block, or of its nested blocks, that are lists of objects.
+fn list_attributes(block: &[DiffEntry]) -> Vec<Vec<String>> {
+    // Terraform 0.11 prints both kinds of list alike, and its elements are read as blocks.
+    let is_object = |element: &DiffEntry| !element.is_block && matches!(element.value, DiffValue::Object(_));
+
+    let mut found = Vec::new();
+    for entry in block {
+        let inner_paths = match &entry.value {
+            DiffValue::Object(members) if entry.is_block => list_attributes(members),
+            DiffValue::List(elements) if elements.iter().any(is_object) => vec![Vec::new()],
+            _ => continue,
+        };
+        for mut keys in inner_paths {
+            keys.insert(0, entry.key.as_deref().unwrap_or_default().to_owned());
+            found.push(keys);
+        }
+    }
+    found
 }
