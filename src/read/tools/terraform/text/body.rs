@@ -285,10 +285,11 @@ impl<'t> BodyParser<'t> {
                 break;
             }
 
-            // The indentation is intact if the first child is one level deeper. A gap may have replaced that
-            // child, so after a gap, an indented parent is enough.
+            // The indentation is intact if the first child is one level deeper. That child may be missing after a
+            // gap, and if `grep` has kept only the forcing lines. An indented parent is enough then.
+            let may_be_filtered = parent.forces_replacement && self.rest.contains("# forces replacement");
             let is_indented = || {
-                (has_gap && column > INDENT_WIDTH)
+                ((has_gap || may_be_filtered) && column > INDENT_WIDTH)
                     || first_child.is_some_and(|child| column_of(child) == column + INDENT_WIDTH)
             };
             let has_left_parent = self.indent <= column
