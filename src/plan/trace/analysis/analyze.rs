@@ -43,7 +43,7 @@ use crate::schema::{Action, Cause, ChangeKind, Classification, Finding, Group, G
 use json_diff::json::Document;
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
-use json_diff::sort::Gather;
+use json_diff::sort::{Gather, Order};
 use resource_diff::engine_keys::PROVIDER_CODE;
 use resource_diff::mismatch::is_lossless_mismatch;
 use resource_diff::normalize::is_empty;
@@ -302,6 +302,14 @@ impl ReviewedPlan {
 
         let diagnosed = attributes.len().min(MAX_DIAGNOSED);
         mark_moved_values(change, &reviewed.documents, &mut attributes[..diagnosed]);
+
+        // A value that the provider sets may only mirror an edit, so let an edit that forces replacement lead.
+        if attributes
+            .iter()
+            .any(|each| each.difference.forces_replace && each.diagnosis == Diagnosis::Changed)
+        {
+            attributes.order_by_key(|each| each.diagnosis == Diagnosis::ProviderValue);
+        }
     }
 
     /// Whether a removed value refers to an object that the plan deletes. The user set it then, not the service.
