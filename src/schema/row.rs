@@ -105,6 +105,8 @@ words! { (test)
         NotComparable = "not-comparable",
         /// An entry's live object has another value, which no report shows. `new` is the input.
         Drift = "drift",
+        /// A drifted value that an unchanged resource of the plan has set, as an attachment sets a policy of its role.
+        OwnDrift = "own-drift",
     }
 }
 

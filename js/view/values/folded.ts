@@ -16,6 +16,7 @@ const FOLDED_TEXT = {
   sensitive: "not comparable",
   bookkeeping: "template bookkeeping",
   mirrored: "mirroring tags",
+  "own-drift": "set by another resource",
   destroyed: "of destroyed resources",
   repeated: "following from the edit",
 } satisfies Record<FoldedCount["reason"], string>;

@@ -136,7 +136,9 @@ impl ReviewedPlan {
                 None
             };
 
-        let proven = without_unproven(change, &reviewed.documents, &differences, &attributes);
+        let own_drift = self.own_drift(index, &reviewed.documents);
+        let mut proven = without_unproven(change, &reviewed.documents, &differences, &attributes);
+        proven.retain(|each| !own_drift.attributes.iter().any(|path| path.contains(&each.path)));
         let security = self.review_security(index, self.happens(index), reviewed, &proven);
         ResourceAnalysis { differences, attributes, grouping, security, has_weak_cause }
     }

@@ -1,6 +1,7 @@
 //! The results and lookup tables of the analysis. Each is built on first use.
 
 use super::analyzed::{CascadeVerdict, ResourceAnalysis};
+use super::own_drift::Setters;
 use crate::plan::trace::id::ChangeId;
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -22,6 +23,7 @@ pub struct AnalysisCaches {
     /// Per stack, the number of resources that have any action.
     pub(super) action_counts: OnceCell<Vec<usize>>,
     pub(super) type_indexes: OnceCell<Vec<TypeIndex>>,
+    pub(super) setters: OnceCell<Setters>,
     /// One for each change.
     pub(super) waits_for_destruction: OnceCell<Vec<bool>>,
 }

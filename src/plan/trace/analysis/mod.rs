@@ -13,6 +13,7 @@ pub mod grouping;
 mod latest_values;
 mod listed_outputs;
 mod other_values;
+mod own_drift;
 mod parents;
 pub mod permissions;
 mod policy;

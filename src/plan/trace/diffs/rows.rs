@@ -59,6 +59,7 @@ impl ReviewedPlan {
         if change.section == Section::Planned {
             mark_uncompared(change, &reviewed, differences, &mut rows);
         }
+        self.own_drift(id, &reviewed.documents).mark(&mut rows);
         clear_reformatted_values(change, differences, &mut rows);
         match self.happens(id) {
             Action::Replace => mark_computed_blocks(change, &reviewed, &mut rows),
