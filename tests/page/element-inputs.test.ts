@@ -72,7 +72,6 @@ test("a refused value shows its error in place of the verdict, until it is clear
     rules: "true",
     type: "7",
     oldIs: '"input"',
-    olds: '"state"',
     dialect: '"yaml"',
     options: '{ ignore: ["size"] }',
   };
@@ -88,13 +87,6 @@ test("a refused value shows its error in place of the verdict, until it is clear
   }
   expect(errors).toMatchSnapshot();
   expect(await host.told()).toHaveLength(1 + errors.length);
-});
-
-test("the attribute `olds` is refused, and the error names `old-is`", async () => {
-  const host = await hosts.show({ body: slotted(PAIR, 'olds="state"') });
-  expect(await host.element().getByRole("alert").innerText()).toContain("old-is");
-  await settled(host);
-  expect(await host.told()).toEqual([]);
 });
 
 test("an object that may hide its state gets the API's warning", async () => {

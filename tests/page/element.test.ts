@@ -580,7 +580,7 @@ describe("the manifest", () => {
         return { properties, attributes: [...Reflect.get(kind, "observedAttributes")] as string[] };
       });
       // These are internal.
-      const isOurs = (name: string) => !["example", "examples", "olds", "precomputed"].includes(name);
+      const isOurs = (name: string) => !["example", "examples", "precomputed"].includes(name);
       expect(names("members")).toEqual(kind.properties.filter(isOurs).sort());
       // It is read once.
       expect(names("attributes")).toEqual([...kind.attributes, "loading"].filter(isOurs).sort());

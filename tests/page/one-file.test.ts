@@ -189,7 +189,6 @@ describe("the frame", () => {
       { ...pair, old: '{"a": }' },
       { ...pair, rules: { "*": { a: "imutable" } } },
       { ...pair, new: 7 },
-      { ...pair, olds: "state" },
       { ...pair, news: "" },
       { report: "{}" },
       {},

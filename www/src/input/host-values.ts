@@ -15,8 +15,7 @@ import { DEFAULT_INPUTS, type Inputs, isDocumentName } from "../engine/inputs.js
 import { FIELD_LIMIT, type Source } from "../engine/source.js";
 import { formatted } from "./paste.js";
 
-/** `olds` is read only to be refused: without it, the element would silently give another verdict. */
-export type InputName = keyof Inputs | "olds";
+export type InputName = keyof Inputs;
 
 type Reader = (value: unknown, name: string, encoder: EncoderState) => unknown;
 
@@ -41,9 +40,6 @@ const READERS: Record<InputName, Reader> = {
   oldIs: readSetting,
   dialect: readSetting,
   options: readOptions,
-  olds() {
-    throw new TypeError('"olds" was removed: use the attribute "old-is" or the property "oldIs"');
-  },
 };
 
 export const INPUT_NAMES = Object.keys(READERS) as InputName[];
@@ -123,7 +119,7 @@ export class InputValues {
 export const isOmitted = (value: unknown): boolean => value === undefined || value === null || value === "";
 
 function readGiven(name: InputName, given: unknown): Given {
-  const value = Reflect.get(DEFAULT_INPUTS, name);
+  const value = DEFAULT_INPUTS[name];
   if (given === null && (name === "old" || name === "new")) return { value: null };
   if (isOmitted(given)) return { value };
 

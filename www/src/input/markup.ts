@@ -8,7 +8,7 @@ const SLOTS = [...DOCUMENTS, "rules"] as const;
 
 /** The input that each attribute sets. */
 export const ATTRIBUTES: ReadonlyMap<string, InputName> = new Map([
-  ...([...SLOTS, "type", "dialect", "olds"] as const).map((name) => [name, name] as const),
+  ...([...SLOTS, "type", "dialect"] as const).map((name) => [name, name] as const),
   ["old-is", "oldIs"],
 ]);
 
