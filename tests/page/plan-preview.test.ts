@@ -3,7 +3,7 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Page } from "playwright-core";
+import type { Page, Route } from "playwright-core";
 import { expect, test } from "vitest";
 import { compare, review, toAlerts, unknown } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
@@ -25,8 +25,11 @@ async function open(plan?: string | Buffer): Promise<Page> {
 
   await page.locator("#file").setInputFiles({ name: "plan", mimeType: "", buffer: Buffer.from(plan) });
   await firstCard.waitForElementState("hidden");
+  await hasLoaded(page);
   return page;
 }
+
+const hasLoaded = (page: Page) => page.getByText("Loading…").waitFor({ state: "detached" });
 
 const textsOf = (page: Page, selector: string) => page.locator(selector).allInnerTexts();
 
@@ -67,8 +70,28 @@ test("a renamed module has one moved block", async () => {
 test("an unreadable plan has a danger in place of the cards", async () => {
   const page = await open("hello");
   expect(await page.locator(".danger").count()).toBeGreaterThan(0);
-  expect(await textsOf(page, "article")).toEqual([]);
+  expect(await textsOf(page, "#counts, article")).toEqual(["This file is not a readable plan."]);
 });
+
+test.each(["preview.js", "module-text.js", "cascade.json"])(
+  "a file that is chosen while %s loads is shown, and never the sample",
+  async (name) => {
+    const expected = await textsOf(await open(DATABASE), "#counts, h2");
+    const { page } = await site.tab();
+    const held = Promise.withResolvers<Route>();
+    await page.route(`**/${name}`, held.resolve);
+    await page.goto(`${site.url}node_modules/whyreplace/examples/plan-preview/index.html`, {
+      waitUntil: "commit",
+    });
+
+    const route = await held.promise;
+    await page.locator("#file").setInputFiles({ name: "plan", mimeType: "", buffer: Buffer.from(DATABASE) });
+    await route.continue();
+    await page.waitForLoadState("networkidle");
+    await hasLoaded(page);
+    expect(await textsOf(page, "#counts, h2")).toEqual(expected);
+  },
+);
 
 test("the report of two documents has an error in place of the previous plan", async () => {
   const page = await open(JSON.stringify(compare({ size: 1 }, { size: 2 })));
