@@ -1,6 +1,7 @@
 // Filters and search, which only hide the rows of a plan.
 /** @module-tag browser */
 
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { sharedInspector } from "../support/browser/inspector.js";
 import { alikePlan, ROWS } from "../support/browser/plan.js";
@@ -44,6 +45,13 @@ describe("filters", () => {
     expect((await inspector.filters()).at(-1)).toBe("Avoidable 1");
     await inspector.paste(planOf([real, update]));
     await expect.poll(async () => (await inspector.filters()).at(-1)).toBe("Avoidable updates 1");
+  });
+
+  test("find the resources whose data is not copied", async () => {
+    await inspector.paste(readFileSync("examples/tool-plan.json", "utf8"));
+    await inspector.filter("Data not copied").check();
+    await expect.poll(inspector.addresses).toEqual(["orders"]);
+    expect(await inspector.filters()).toContain("Data not copied 1");
   });
 
   test("are not offered for a single change", async () => {

@@ -14,7 +14,7 @@ const focused = () =>
     return element?.id || element?.getAttribute("aria-label") || element?.tagName;
   });
 
-test("Escape leaves the search, also if nothing matches", async () => {
+test("Escape clears the search or else leaves it, and Enter leaves it even if nothing matches", async () => {
   await inspector.show();
   await keyboard.press("/");
   await expect.poll(focused).toBe("search");
@@ -23,8 +23,12 @@ test("Escape leaves the search, also if nothing matches", async () => {
 
   await inspector.search("nothing");
   await expect.poll(inspector.addresses).toEqual([]);
-  await keyboard.press("Escape");
+  await keyboard.press("Enter");
   await expect.poll(focused).toBe("list");
+
+  await page.locator("#search").press("Escape");
+  await expect.poll(inspector.addresses).toEqual(ROWS);
+  expect([await focused(), await page.locator("#search").inputValue()]).toEqual(["search", ""]);
 });
 
 test("the next resource after an open member of a folded row is the next member", async () => {

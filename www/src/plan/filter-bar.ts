@@ -25,6 +25,7 @@ const FILTERS = {
   declarations: "Template",
   outputs: "Outputs",
   "data-loss": "Data loss",
+  "not-copied": "Data not copied",
   "possible-data-loss": "Possible data loss",
   avoidable: "Avoidable",
 } satisfies Record<Filter, string>;
@@ -35,7 +36,8 @@ export function filterBar(plan: PlanController, overview: DocumentOverview): Vie
   const onKey = (event: KeyboardEvent) => {
     if (!["ArrowDown", "Enter", "Escape"].includes(event.key)) return;
     event.preventDefault();
-    plan.context.navigation.stepResource(1);
+    if (event.key === "Escape" && plan.query !== "") plan.setQuery("");
+    else plan.context.navigation.stepResource(1);
   };
 
   return html`<div class="filter-bar">
