@@ -59,3 +59,11 @@ test.each([
 });
 
 test.each(plansIn("terraform-everyday"))("%s", (name) => expectReadable(readPlan(name).toString()));
+
+test("the probable cause of a replacement has the mark that the text lacks", async () => {
+  await inspector.show(readFileSync("examples/type-mismatch.txt", "utf8"));
+  expect(await inspector.texts(".line[data-forces] :is(.line-path, .forcing)")).toEqual([
+    "~ triggers_replace.port",
+    "likely forces replacement",
+  ]);
+});
