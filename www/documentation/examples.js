@@ -13,6 +13,13 @@ const near = new IntersectionObserver(
 );
 for (const example of examples) near.observe(example);
 
+// A link to a section scrolls before the examples above it have grown. Scroll again, until the reader takes over.
+const [visit] = performance.getEntriesByType("navigation");
+const target = document.getElementById(location.hash.slice(1));
+const growth = new ResizeObserver(() => target?.scrollIntoView());
+if (visit?.type === "navigate") for (const example of examples) growth.observe(example);
+for (const type of ["wheel", "pointerdown", "keydown"]) addEventListener(type, () => growth.disconnect());
+
 function bind(example) {
   const element = example.querySelector("why-replace");
   const updateOutputs = example.querySelector("[slot=returned]")?.textContent;
