@@ -1,13 +1,11 @@
-// The element reads its inputs as the API does, also inside React.
+// The element reads its inputs as the API does, and keeps the reader's edits apart from them.
 /** @module-tag browser */
 
-import { join, resolve } from "node:path";
-import { build } from "vite";
 import { describe, expect, test } from "vitest";
 import { compare } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
 import { type Hosted, Hosts, slotted } from "../support/browser/host.js";
-import { fillEditor, type VerdictEvent } from "../support/browser/page.js";
+import { editorText, fillEditor, type VerdictEvent } from "../support/browser/page.js";
 
 const hosts = await Hosts.open();
 
@@ -197,86 +195,130 @@ test("the event's verdict is the API's with provider facts, although they are no
   expect(hosts.site.requests.join()).not.toContain("provider-facts");
 });
 
-describe("in React 19", async () => {
-  // Each render passes new objects, and each verdict causes a render.
-  hosts.write(
-    "react-app.js",
-    `import { createElement, useState } from "react";
-    import { createRoot } from "react-dom/client";
+describe("while the reader types,", () => {
+  const MARKUP = slotted({ old: "size: 6", new: "size: 6" }, "compact");
 
-    function App() {
-      const [props, setProps] = useState({});
-      const [verdicts, setVerdicts] = useState(0);
-      window.setProps = setProps;
-      const count = () => setVerdicts((previous) => previous + 1);
-      const element = createElement("why-replace", { ...structuredClone(props), "onwhy-replace-verdict": count });
-      return createElement("main", null, createElement("output", null, verdicts), element);
-    }
-    customElements.whenDefined("why-replace").then(() => createRoot(document.querySelector("div")).render(createElement(App)));`,
-  );
-  await build({
-    root: hosts.folder,
-    configFile: false,
-    logLevel: "warn",
-    define: { "process.env.NODE_ENV": '"production"' },
-    resolve: {
-      alias: ["react", "react-dom"].map((find) => ({ find, replacement: resolve("node_modules", find) })),
-    },
-    build: {
-      outDir: "react",
-      lib: { entry: join(hosts.folder, "react-app.js"), formats: ["es"], fileName: () => "app.js" },
-    },
-  });
-
-  async function showApp() {
-    const host = await hosts.show({ body: '<div></div><script type="module" src="react/app.js"></script>' });
-    await host.element().waitFor({ state: "attached" });
-    const render = (props: object) =>
-      host.page.evaluate((props) => Reflect.get(window, "setProps")(props), props);
-    return { host, render, verdicts: () => host.page.locator("main > output").innerText() };
+  async function startTyping() {
+    const host = await hosts.show({ body: MARKUP });
+    await host.title().waitFor();
+    await fillEditor(host.page.locator("#old-field"), "size: 5");
+    await host.page.locator("#new-field").press("ControlOrMeta+End");
+    const sides = () =>
+      Promise.all(["old", "new"].map((id) => editorText(host.page.locator(`#${id}-field`))));
+    return { host, sides, type: (text: string) => host.page.keyboard.type(text) };
   }
 
-  const LIST = [{ address: "orders", type: "Database", old: PAIR.old, new: PAIR.new }];
+  test("a value that the host has read keeps the later keys, the cursor and the other edits", async () => {
+    const { host, sides, type } = await startTyping();
+    await type("1");
+    await run(host, "window.first = host.new");
+    await type("2");
+    await run(host, "host.new = first");
+    await type("3");
+    expect(await sides()).toEqual(["size: 5", "size: 6123"]);
 
-  test("removed props clear their inputs", { tags: "journey" }, async () => {
-    const { host, render } = await showApp();
-    await render({ ...PAIR, type: "topic", oldIs: "state", dialect: "pulumi" });
-    await expect.poll(() => host.title().innerText()).toBe("Replacement");
-
-    await render({ plan: LIST });
-    await expect.poll(() => host.title().innerText()).toContain("Plan:");
-
-    await render({ old: 7 });
-    await host.element().getByRole("alert").waitFor();
-
-    await render({});
-    await host.element().locator(".empty").waitFor();
+    await host.page.getByRole("button", { name: "Reset" }).click();
+    await expect.poll(sides).toEqual(["size: 6", "size: 61"]);
   });
 
-  test("a render keeps the reader's edits, and the next example has none of them", async () => {
-    const { host, render, verdicts } = await showApp();
-    await render({ ...PAIR, compact: true });
-    await host.page.locator("select.mutability").selectOption("mutable");
-    await expect.poll(verdicts).toBe("2");
-    await settled(host);
-    expect(await host.title().innerText()).toBe("Update in place");
-
-    await render({ ...PAIR, new: { size: 3 }, compact: true });
-    await expect.poll(() => host.title().innerText()).toBe("Replacement");
-    expect(await host.page.getByRole("button", { name: "Reset" }).count()).toBe(0);
-  });
-
-  test("equal props fire one event", async () => {
-    const report = (await hosts.load()).review(LIST).toJSON();
-    const bytes = new TextEncoder().encode(JSON.stringify(LIST));
-    const all = [{ ...PAIR, options: { ignoreChanges: [] } }, { plan: LIST }, { plan: bytes }, { report }];
-
-    const { host, render, verdicts } = await showApp();
-    for (const [index, props] of all.entries()) {
-      await render(props);
-      await expect.poll(verdicts).toBe(String(index + 1));
-      await settled(host);
-      expect(await verdicts()).toBe(String(index + 1));
+  test("values arrive in order, even if the reader has returned to an earlier one", async () => {
+    const { host, sides } = await startTyping();
+    await run(host, "window.read = []");
+    for (const key of ["1", "Backspace", "1", "2"]) {
+      await host.page.keyboard.press(key);
+      await run(host, "read.push(host.new)");
     }
+    await host.page.keyboard.press("3");
+    await run(host, "for (const text of read) host.new = text");
+    expect(await sides()).toEqual(["size: 5", "size: 6123"]);
+  });
+
+  test.each([
+    ["was never read", "", 'host.new = "size: 61"'],
+    ["is older than an assigned one", "host.new", 'host.new = host.new; host.new = "size: 61"'],
+    ["follows an empty one", "host.new", 'host.new = ""; host.new = "size: 61"'],
+  ])("a value that %s is a new document", async (_, between, after) => {
+    const { host, sides, type } = await startTyping();
+    await type("1");
+    await run(host, between);
+    await type("2");
+    await run(host, after);
+    await expect.poll(sides).toEqual(["size: 6", "size: 61"]);
+  });
+
+  test("only the last 100 values that the host has read are recognized", async () => {
+    const { host, sides } = await startTyping();
+    const readSizes = "for (let n = 100; n <= 200; n++) { host.editInputs({ new: 'size: ' + n }); host.new }";
+
+    await run(host, `${readSizes}; host.new = "size: 101"`);
+    await expect.poll(sides).toEqual(["size: 5", "size: 200"]);
+    await run(host, `${readSizes}; host.new = "size: 100"`);
+    await expect.poll(sides).toEqual(["size: 6", "size: 100"]);
+  });
+
+  test("emptied rules stay empty when they are read back", async () => {
+    const host = await hosts.show({ body: slotted(PAIR, "compact") });
+    await fillEditor(host.page.locator("#rules-field"), "");
+    await run(host, "host.rules = host.rules");
+    expect(await host.element().evaluate((each) => Reflect.get(each, "rules"))).toBe("");
+  });
+});
+
+test('`undefined` returns to the slot and removes the attribute, and `""` empties an input', async () => {
+  const host = await hosts.show({ body: slotted(PAIR, 'old-is="state"') });
+  await host.title().waitFor();
+  const state = () =>
+    host
+      .element()
+      .evaluate((each) => [Reflect.get(each, "new"), Reflect.get(each, "oldIs"), each.getAttributeNames()]);
+
+  await run(host, 'host.new = ""');
+  expect(await state()).toEqual(["", "state", ["old-is"]]);
+  await run(host, "host.new = host.oldIs = undefined");
+  expect(await state()).toEqual(['{"size":2}', undefined, []]);
+});
+
+test.each([
+  ["Export", "#export"],
+  ["Share", "#share"],
+])("the host's next input closes the dialog of %s", async (name, dialog) => {
+  const host = await hosts.show({ body: slotted(PAIR) });
+  await host.title().waitFor();
+  await host.set({ shareBase: "https://example.com/" });
+  await host.page.getByText(name, { exact: true }).click();
+  if (name === "Export") await host.page.locator("[data-export=markdown]").click();
+  await host.page.locator(`${dialog}[open]`).waitFor();
+
+  await host.set({ new: { size: 3 } });
+  expect(await host.page.locator("dialog[open]").count()).toBe(0);
+});
+
+describe("readonly", () => {
+  test("shows the host's input, and Undo later restores the reader's", async () => {
+    const host = await hosts.show({ body: slotted(PAIR) });
+    await fillEditor(host.page.locator("#new-field"), '{"size":1}');
+    await expect.poll(() => host.title().innerText()).toBe("The documents are identical");
+
+    await host.set({ readonly: true });
+    await expect.poll(() => host.title().innerText()).toBe("Replacement");
+
+    await host.set({ readonly: false });
+    await host.page.getByRole("button", { name: "Undo" }).click();
+    await expect.poll(() => host.title().innerText()).toBe("The documents are identical");
+  });
+
+  test("keeps both outcomes and Share", async () => {
+    const host = await hosts.show({ body: slotted({ ...PAIR, new: { size: "1" } }, "readonly") });
+    await host.title().waitFor();
+    expect(await host.page.locator(".outcomes small").allInnerTexts()).toEqual([
+      "As written",
+      "After normalizing",
+    ]);
+
+    await host.set({ shareBase: "https://example.com/" });
+    await host.page.getByRole("button", { name: "Share" }).click();
+    expect(await host.page.getByRole("textbox", { name: "Link" }).inputValue()).toContain(
+      "https://example.com/#v",
+    );
   });
 });

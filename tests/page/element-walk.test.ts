@@ -90,7 +90,8 @@ async function takeStep([step, state, isRendered]: [Step, Step[], boolean]): Pro
     for (const part of shown.querySelectorAll("#status, .editor")) part.remove();
     // An error opens the options, and the reader's correction leaves them open.
     if (Reflect.get(element, "edits").size > 0) shown.querySelector(".options")?.remove();
-    const inputs = ["old", "new", "rules"].map((name) => Reflect.get(element, name));
+    // A value that the host has read would not count as a new one later.
+    const inputs = ["old", "new", "rules"].map((name) => Reflect.get(element, "internal")[name]);
     return `${shown.textContent} ${inputs.join(" ")}`.replace(/\s+/g, " ");
   }
 
@@ -114,7 +115,9 @@ const isMarkup = ([channel]: Step) => channel === "slot" || channel === "attribu
 function stateAfter(state: readonly Step[], step: Step): Step[] {
   const [channel, name, value] = step;
   const others = state.filter((each) => each[0] !== channel || each[1] !== name);
-  const next = value === undefined && channel !== "property" ? others : [...others, step];
+  const isUnset = channel === "property" && value === undefined;
+  const kept = others.filter((each) => !(isUnset && each[0] === "attribute" && each[1] === name));
+  const next = value === undefined ? kept : [...kept, step];
 
   const stated = (steps: readonly Step[]) => {
     const own = steps.filter((each) => isMarkup(each) && each[1] === name);

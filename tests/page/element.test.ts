@@ -120,13 +120,14 @@ test("an open menu lies over the next element", async () => {
   await host.element().locator("[data-menu=Export] summary").click();
 
   const item = host.element().locator("[data-export]").last();
-  const layers = await item.evaluate((button) => {
-    const { x, bottom } = button.getBoundingClientRect();
-    const elements: Element[] = [...document.querySelectorAll("why-replace")];
-    const atItem = document.elementsFromPoint(x + 5, bottom - 5);
-    return atItem.map((each) => elements.indexOf(each)).filter((index) => index >= 0);
-  });
-  expect(layers).toEqual([0, 1]);
+  const layers = () =>
+    item.evaluate((button) => {
+      const { x, bottom } = button.getBoundingClientRect();
+      const elements: Element[] = [...document.querySelectorAll("why-replace")];
+      const atItem = document.elementsFromPoint(x + 5, bottom - 5);
+      return atItem.map((each) => elements.indexOf(each)).filter((index) => index >= 0);
+    });
+  await expect.poll(layers).toEqual([0, 1]);
 });
 
 describe("inputs", () => {

@@ -2,7 +2,7 @@
 /** @module-tag browser */
 
 import { beforeEach, expect, test } from "vitest";
-import { Site } from "../support/browser/page.js";
+import { recordToasts, Site } from "../support/browser/page.js";
 
 const site = await Site.open();
 const shown = await site.tab();
@@ -55,4 +55,35 @@ test("100,000 levels of nesting, and the page works afterwards", async () => {
   expect(await shown.page.locator("#old-problem").innerText()).toMatch(/^Line 1, column \d+: /);
   const told = await shown.compare('{"a": 1}', '{"a": 2}');
   expect(told.verdict.action).toBe("update");
+});
+
+const chooseFile = (id: string, text: string) =>
+  shown.page.locator(id).setInputFiles({ name: "chosen.json", mimeType: "", buffer: Buffer.from(text) });
+
+test("a broken file removes the previous verdict, as a paste does", async () => {
+  await shown.compare('{"a": 1}', '{"a": 2}');
+  await chooseFile("#new-file", '{"b": }');
+  await shown.page.locator("#new-problem .problem").waitFor();
+  expect(await shown.page.locator(".verdict").count()).toBe(0);
+});
+
+test("an empty file is named, and changes neither the tab nor the input", async () => {
+  await shown.page.getByRole("button", { name: "Plan", exact: true }).click();
+  const toasts = await recordToasts(shown.page);
+  await chooseFile("#open-files", "");
+  await expect.poll(toasts).toEqual([expect.stringMatching(/^chosen\.json .*is empty/)]);
+  expect(await shown.page.locator("#plan-field").count()).toBe(1);
+});
+
+test.each([
+  ['{"a": 1 "b": 2}', '{"a": 1, "b": 2}'],
+  ['{"a": 1, "b": 2', '{"a": 1, "b": 2}'],
+  ['{"a": 1, ', '"b": 2}'],
+])("after %s in Old, pasting %s repairs it", async (broken, repair) => {
+  await shown.clear();
+  await shown.paste(broken);
+  await shown.page.locator("#old-problem .problem").waitFor();
+  await shown.paste(repair);
+  await shown.page.getByText("Waiting for New.").waitFor();
+  expect([await shown.text("old"), await shown.text("new")]).toEqual(['{"a": 1, "b": 2}', ""]);
 });

@@ -75,11 +75,42 @@ test.each([
 test("a bar that has only its buttons takes no line of its own", async () => {
   const page = await playground("");
   const topOf = async (selector: string) => (await page.locator(selector).boundingBox())?.y ?? Number.NaN;
-  expect(await topOf(".options")).toBeLessThanOrEqual(await topOf("#options"));
+  expect(await topOf(".panes")).toBeLessThanOrEqual(await topOf("#options"));
 
   await page.locator("why-replace").evaluate((element) => element.setAttribute("type", "topic"));
   await page.locator("#type").waitFor();
-  expect(await topOf(".options")).toBeGreaterThan(await topOf("#options"));
+  expect(await topOf(".panes")).toBeGreaterThan(await topOf("#options"));
+});
+
+test("shows the documents before the rules", async () => {
+  const page = await playground("");
+  await page.locator("#rules-field").waitFor();
+  const fields = await page.locator(".editor [id$=-field]").evaluateAll((all) => all.map(({ id }) => id));
+  expect(fields).toEqual(["old-field", "new-field", "rules-field"]);
+});
+
+test("in a narrow column of a wide window, the options have one column", async () => {
+  const host = await hosts.show({ body: `<main style="width: 340px">${slotted(DOCUMENTS)}</main>` });
+  await host.page.locator("#options").click();
+  await host.page.locator("#facts").waitFor();
+  const lefts = await host.page
+    .locator(".options > *")
+    .evaluateAll((all) => all.map((each) => each.getBoundingClientRect().left));
+  expect(new Set(lefts).size).toBe(1);
+});
+
+test.each([
+  [
+    "wrapper-skipped",
+    { config: { name: "a", size: 1, zone: "b" }, created: 1 },
+    { name: "a", size: 2, zone: "b" },
+  ],
+  ["keys-respelled", { maxSize: 1, minSize: 1 }, { max_size: 2, min_size: 1 }],
+  ["duplicate-key", '{"size": 2, "size": 1}', { size: 2 }],
+])("the message %s is above the table", async (code, old, now) => {
+  const page = await playground("", { old, new: now });
+  const parts = page.locator(`[data-code=${code}], .differences`);
+  expect(await parts.evaluateAll((all) => all.map(({ localName }) => localName))).toEqual(["li", "section"]);
 });
 
 test("only the reader's plan has a way back to the documents", async () => {
@@ -156,4 +187,31 @@ describe("with rules-applied", () => {
     await element.evaluate((each) => Object.assign(each, { rulesApplied: false }));
     await expect.poll(() => actionsIn(element)).toEqual(["replace", "no-op"]);
   });
+});
+
+test("only the reader's answer about a key that only Old has can be taken back", async () => {
+  const documents = {
+    old: { size: 1, url: "a", id: 7 },
+    new: { size: 2 },
+    rules: { "*": { url: "computed" } },
+  };
+  const page = await playground("", documents);
+  const asked = () => page.locator("[data-open-key] th").allInnerTexts();
+  expect(await asked()).toEqual(["id"]);
+
+  await page.getByRole("button", { name: "The service sets it" }).click();
+  await page.locator(".answers [aria-pressed=true]").waitFor();
+  expect(await asked()).toEqual(["id"]);
+});
+
+test("in a narrow column, a saved plan's row has no empty diagnosis", async () => {
+  const { review } = await hosts.load();
+  const report = review([{ address: "orders", action: "update", old: { size: 1 }, new: { size: 2 } }]);
+  const page = await playground("", { report }, 358);
+  await page.locator(".resource > summary .action").click();
+  await page.locator("tbody.row").waitFor();
+  const labels = await page
+    .locator("td[data-label]:visible")
+    .evaluateAll((all) => all.map((each) => each.getAttribute("data-label")));
+  expect(labels).toEqual(["Old", "New"]);
 });

@@ -1,5 +1,13 @@
 // The element's inputs: the values that the host page gives, and the reader's edits over them.
 //
+// A controlled component assigns what it has read, but may do so after the reader's next key:
+//
+//   The reader types `1`    shown: 61
+//   The host reads 61       shown: 61    handed out: 61
+//   The reader types `2`    shown: 612   handed out: 61
+//   The host assigns 61     shown: 612
+//   The host assigns 6      shown: 6     (a new document)
+//
 // A host's value is read with the API's own checks and encoders. Objects become text, so equal ones are one
 // value, and the editors can show them.
 
@@ -18,6 +26,9 @@ import { formatted } from "./paste.js";
 export type InputName = keyof Inputs;
 
 type Reader = (value: unknown, name: string, encoder: EncoderState) => unknown;
+
+/** For each input, how many values the host can have read and not yet assigned. */
+const MAX_HANDED_OUT = 100;
 
 const { remote, providerDiff, updateOutputs, ignoreChanges } = OPTIONS;
 const SWITCH: Check = [(value) => typeof value === "boolean", "true or false"];
@@ -59,6 +70,8 @@ export class InputValues {
   ) as Record<InputName, Given>;
   /** Only the values that differ from the host's. */
   readonly edits = new Map<InputName, unknown>();
+  /** The values that the host has read, oldest first. Undefined until the reader's first edit. */
+  #handedOut: Map<InputName, unknown[]> | undefined;
 
   /** Why an input was refused. It does not depend on the order in which they were set. */
   get error(): string | undefined {
@@ -74,16 +87,32 @@ export class InputValues {
     return this.edits.has(name) ? this.edits.get(name) : this.#hostValue(name);
   }
 
+  /** Returns the value to the host, which may assign it back later. */
+  handOut(name: InputName): unknown {
+    const value = this.get(name);
+    const earlier = this.#handedOut?.get(name) ?? [];
+    const isRepeated = earlier.length > 0 && earlier.at(-1) === value;
+    if (!isRepeated) this.#handedOut?.set(name, [...earlier, value].slice(-MAX_HANDED_OUT));
+    return value;
+  }
+
   /** Stores the reader's value, which is already valid. */
   edit(name: InputName, value: unknown): void {
+    this.#handedOut ??= new Map();
     if (areEqual(this.#hostValue(name), value)) this.edits.delete(name);
     else this.edits.set(name, value);
+  }
+
+  /** Discards the edits, and what the host has read of them. */
+  forgetEdits(): void {
+    this.edits.clear();
+    this.#handedOut = undefined;
   }
 
   /**
    * Stores the host's value, and returns whether it is a new one. A new document discards all edits, because
    * they belong to the previous example. A new setting discards only its own. A value that the host has read
-   * back is not new: it becomes the host's, and the other edits stay.
+   * back is not new: it becomes the host's, and all that is shown stays.
    */
   give(name: InputName, value: unknown): boolean {
     const [previous, given] = [this.#given[name], readGiven(name, value)];
@@ -93,16 +122,22 @@ export class InputValues {
       return false;
     }
 
+    // Also compare the value as it was given, because empty rules are read as `{}`.
+    const isReadBack = (known: unknown) => (known === value && !previous.error) || equals(known);
     const shown = this.get(name);
-    if (equals(shown)) {
-      this.#given[name] = { ...given, value: shown };
-      this.edits.delete(name);
+    const handedOut = this.#handedOut?.get(name) ?? [];
+    const index = handedOut.findIndex(isReadBack);
+    if (index >= 0 || isReadBack(shown)) {
+      this.#handedOut?.set(name, index >= 0 ? handedOut.slice(index + 1) : []);
+      this.#given[name] = equals(shown) ? { ...given, value: shown } : given;
+      this.edit(name, shown);
       return false;
     }
 
     this.#given[name] = given;
-    if (isDocumentName(name)) this.edits.clear();
-    else this.edits.delete(name);
+    this.edits.delete(name);
+    this.#handedOut?.delete(name);
+    if (isDocumentName(name)) this.forgetEdits();
     return true;
   }
 
@@ -115,12 +150,17 @@ export class InputValues {
   }
 }
 
+const isSide = (name: InputName): boolean => name === "old" || name === "new";
+
 /** Frameworks assign one of these to an input that they leave out. */
+export const isUnset = (name: InputName, value: unknown): boolean =>
+  value === undefined || (value === null && !isSide(name));
+
 export const isOmitted = (value: unknown): boolean => value === undefined || value === null || value === "";
 
 function readGiven(name: InputName, given: unknown): Given {
   const value = DEFAULT_INPUTS[name];
-  if (given === null && (name === "old" || name === "new")) return { value: null };
+  if (given === null && isSide(name)) return { value: null };
   if (isOmitted(given)) return { value };
 
   try {

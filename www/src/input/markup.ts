@@ -26,8 +26,8 @@ export function readMarkup(host: Element): Markup {
   const stated: Texts = {};
   for (const [attribute, name] of ATTRIBUTES) {
     const slot = SLOTS.some((each) => each === name) ? slotText(host, name) : undefined;
-    const text = slot ?? (host.getAttribute(attribute) || undefined);
-    if (text !== undefined) stated[name] = text;
+    const text = slot ?? host.getAttribute(attribute);
+    if (text !== null) stated[name] = text;
   }
 
   const blocks = blocksIn(host);

@@ -2,7 +2,7 @@
 
 import type { TextField } from "../editor/types.js";
 import type { Inputs } from "../engine/inputs.js";
-import { editableSource, FIELD_LIMIT, isEmpty, type Source, StackFiles } from "../engine/source.js";
+import { editableSource, FIELD_LIMIT, isEmpty, nameOf, type Source, StackFiles } from "../engine/source.js";
 import type { InputKind } from "../engine/worker.js";
 import { SIDES, type Side } from "../report/types.js";
 import type { Context } from "../ui/context.js";
@@ -59,14 +59,18 @@ export class Opener {
       (isDocument(field.value) && isComplete(field.value) && isDocument(text));
     // If the field starts with `---` too, each is a whole output of one tool, such as Helm.
     const extendsStream = isFurtherDocument(field, text) && !field.value.startsWith("---");
+    // After a document with an error, the next text repairs it: it completes it, or takes its place.
+    const hasError = analysis.errorIn(side) !== undefined;
+    const completesField = hasError && isInsertion(field, text);
     const isSecond =
       areBothWhole &&
       !extendsStream &&
+      !completesField &&
       field.selectionStart === field.value.length &&
       isEmpty(host[side === "old" ? "new" : "old"]);
     this.#lastPaste = text.replaceAll("\r\n", "\n");
     if (isSecond || text.length > FIELD_LIMIT) {
-      this.open(text, isSecond ? undefined : side);
+      this.open(text, isSecond && !hasError ? undefined : side);
       return true;
     }
     if (isInsertion(field, text)) return false;
@@ -178,6 +182,8 @@ export class Opener {
     const { context, target } = this;
     const { host, analysis, announcer } = context;
     const document = await editableSource(source);
+    if (isEmpty(document)) return announcer.toast(`${nameOf(source)} is empty.`);
+
     const startsPair = !isEmpty(host.plan) || analysis.result?.pair?.isDiff === true;
     target.record();
     if (startsPair) target.set({ old: "", new: "" });
