@@ -68,6 +68,7 @@ test("a saved report and a read-only element have no button", async () => {
 
   await inspector.show(PREVIEW);
   await open.waitFor();
-  await shown.set({ readonly: true });
+  await shown.set({ plan: PREVIEW, readonly: true });
   await expect.poll(() => open.count()).toBe(0);
+  expect(await inspector.addresses()).not.toEqual([]);
 });

@@ -215,3 +215,27 @@ test("in a narrow column, a saved plan's row has no empty diagnosis", async () =
     .evaluateAll((all) => all.map((each) => each.getAttribute("data-label")));
   expect(labels).toEqual(["Old", "New"]);
 });
+
+test("only the reader's rule has an Undo", async () => {
+  const documents = { old: { a: "1", b: "2" }, new: { a: 1, b: 2 }, rules: { "*": { a: "integer" } } };
+  const page = await playground("rules-applied", documents);
+  const undo = page.getByRole("button", { name: "Undo" });
+  expect(await undo.count()).toBe(0);
+
+  await page.getByRole("button", { name: "Normalize" }).click();
+  await expect.poll(() => undo.allTextContents()).toEqual(["Undo the rule for b"]);
+});
+
+test("a read-only row names its rule", async () => {
+  const page = await playground("readonly", { ...DOCUMENTS, rules: { "*": { replicas: "integer" } } });
+  expect(await page.locator(".rule code").allInnerTexts()).toEqual(["integer"]);
+});
+
+test("the choice to leave out the suggestions outlasts a visit to another format", async () => {
+  const page = await playground("");
+  await page.getByRole("button", { name: "Generate diff()" }).click();
+  await page.locator("#tab-rules").click();
+  await page.locator("#suggestions").uncheck();
+  for (const kind of ["markdown", "rules"]) await page.locator(`#tab-${kind}`).click();
+  expect(await page.locator("#suggestions").isChecked()).toBe(false);
+});

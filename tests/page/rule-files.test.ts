@@ -59,6 +59,7 @@ test("a rule set replaces the page's keywords of its families, says so, and can 
 
   await shown.after(() => shown.page.getByRole("button", { name: "Undo", exact: true }).click());
   expect(await rules()).toEqual(own);
+  expect(await shown.page.locator(".loaded li, .overridden").count()).toBe(0);
 });
 
 test("secret replaces nothing", async () => {

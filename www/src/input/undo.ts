@@ -102,6 +102,7 @@ export class Undo {
     const isOtherResult = inputs.plan !== host.plan || inputs.report !== host.report;
     if (isOtherResult) input.panels.clearResult();
     else if (inputs.rules !== host.rules) input.rules.expectEffect();
+    if (inputs.rules !== host.rules) input.rules.forgetFiles();
     // The focused control may go away, so recover the focus afterward.
     if (navigation.focused !== null) void navigation.recover("[data-region]");
 
