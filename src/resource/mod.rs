@@ -24,5 +24,6 @@ pub use review::{
 };
 pub use verdict::{
     Documents, EarlierSecrets, NewIs, PairRules, PlanMetadata, PlanRules, ReadRules, ResourceDecision,
-    StatedChanges, ThreeWay, UPSTREAM_REASONS, Upstream, limits, visible_part,
+    RuleSubject, StatedChanges, ThreeWay, TypeTokens, UPSTREAM_REASONS, Upstream, hidden_pattern, limits,
+    visible_part,
 };

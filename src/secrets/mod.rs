@@ -49,7 +49,7 @@ pub(crate) use redact::redact_fields;
 pub use redact::{Redact, Redacted, Redaction};
 pub use report_secrets::ReportSecrets;
 pub use resource_names::is_random;
-pub use rule_paths::{is_meant_secret, with_meant_secrets};
+pub use rule_paths::with_meant_secrets;
 pub use state::{StateSecret, may_have_state_secrets, state_secrets};
 pub use tables::TableRedactor;
 pub use texts::SecretTexts;

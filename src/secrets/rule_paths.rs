@@ -8,11 +8,13 @@
 //! $.tags.license                  tags.license
 //! disks.0.key                     disks[0].key, but not disks[1].key
 //! config.sasl                     config["sasl.login"]
+//! env.LICENSE                     env[name="LICENSE"].value
 //! ```
 //!
 //! A path is first matched from the top of the resource. Only if that finds nothing is it matched loosely: at any depth,
 //! and across the list indexes that it omits. Each match becomes a `secret` rule with the span of the user's.
 
+use crate::model::NamedElement;
 use json_diff::json::{self, Document, NodeKind};
 use json_diff::path::{Path, Step, unquoted_steps};
 use json_diff::path_set::has_member;
@@ -52,14 +54,6 @@ pub fn with_meant_secrets(rules: Rc<Rules>, sides: [&Document; 2], name: Option<
     }
 
     if added.is_empty() { rules } else { Rc::new(rules.with_fallbacks(&added)) }
-}
-
-/// Whether a rule does nothing but hide values, and is one that `with_meant_secrets` added or extended.
-pub fn is_meant_secret(rule: &Rc<Rule>, rules: &Rules) -> bool {
-    let is_relative = |other: &Rc<Rule>| other.span == rule.span && !Rc::ptr_eq(other, rule);
-    rule.span.end > 0
-        && rule.words.iter().all(|term| term.word == SECRET)
-        && rules.rules().iter().any(is_relative)
 }
 
 fn meant_paths(pattern: &Path, sides: [&Document; 2], name: Option<&str>) -> BTreeSet<Path> {
@@ -135,7 +129,7 @@ impl PathSearch<'_> {
     }
 
     fn visit(&mut self, value: Cursor, progress: &Progress, path: &mut Vec<Step>) {
-        let is_last = path.len() == MAX_DEPTH;
+        let is_last = path.len() >= MAX_DEPTH;
         if self.is_complete(progress) || (is_last && has_clue(value.json(), self.clue)) {
             self.found.insert(Path(path.clone()));
             return;
@@ -153,6 +147,10 @@ impl PathSearch<'_> {
             }
             NodeKind::List => {
                 for (index, element) in (0..).zip(value.elements()) {
+                    if let Some(named) = NamedElement::of(element).filter(|_| self.is_loose) {
+                        let progress = self.after_key(progress, &named.name);
+                        self.visit(named.value, &progress, &mut [&path[..], &named.steps].concat());
+                    }
                     let (step, progress) = self.after_element(progress, index, element);
                     self.visit_child(step, element, &progress, path);
                 }

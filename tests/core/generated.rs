@@ -165,7 +165,8 @@ Rules describe how a cloud API treats each property: whether a change forces rep
 which values are equivalent. They are optional. For a plan, rules affect the diagnosis but never the planned actions.
 
 A rule set is a JSON object that maps resource types to property paths, and each path to one or more keywords. Use `*` to
-match every type. For a plan, you can use a resource address instead of a type.
+match every type. For a plan, you can also use an address, with or without its index, or a Pulumi type as reports print it.
+A manifest gets the [rules for its kind](kubernetes.md#rules-for-a-kind).
 
 ";
 
@@ -204,9 +205,9 @@ changed key by a typo or by its quotes, or if its path does not fit a changed va
 If a value can have either shape, give it its own cost, such as `"config": "mutable"`.
 
 Only `secret` accepts `disks.0.key`, `$.name`, `$..name`, `**.name` and a key without its quotes. If its path matches nothing
-in a resource, it matches by its keys at any depth: `variables.LICENSE` hides `environment[0].variables.LICENSE`, and `config.sasl`
-hides `config["sasl.login"]`. A written index or selector still selects. The rule's other keywords, including `hashed`, apply only
-to the path as written.
+in a resource, it matches by its keys at any depth: `variables.LICENSE` hides `environment[0].variables.LICENSE`, `config.sasl`
+hides `config["sasl.login"]`, and `LICENSE` hides `env[name="LICENSE"].value`. A written index or selector still selects. The rule's
+other keywords, including `hashed`, apply only to the path as written.
 
 ## Precedence
 

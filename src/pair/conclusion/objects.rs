@@ -2,13 +2,13 @@
 
 use super::inferred::{ComparedPair, NamedComparison};
 use super::verdict::predictions;
-use crate::pair::review::{ExtraInputs, ReviewedPair, is_for_list};
+use crate::pair::review::{ExtraInputs, ReviewedPair, input_types, is_for_list};
 use crate::providers::facts::kubernetes::is_live_object;
 use crate::providers::kubernetes::PairingObstacle;
 use crate::providers::kubernetes::helm::data_of_deleted_hook;
 use crate::read::excerpt::InputObject;
 use crate::read::objects::StreamPart;
-use crate::resource::{Documents, PairRules};
+use crate::resource::{Documents, PairRules, RuleSubject, TypeTokens};
 use crate::schema::{KeyReason, KeyReasonKind, OldIs, Options, PredictedVerdict, ReasonDetail};
 use crate::secrets::{ReportSecrets, SecretTexts};
 use json_diff::json::{Document, quoted};
@@ -35,8 +35,9 @@ pub fn with_objects(
         _ => return ComparedPair::new(ReviewedPair::new(documents, extra, remote, options), Vec::new()),
     };
 
+    let types = input_types(&objects);
     let reviewed: Vec<ReviewedPair> =
-        objects.iter().map(|object| compare(object, extra.rules.as_deref(), &options)).collect();
+        objects.iter().map(|object| compare(object, &types, extra.rules.as_deref(), &options)).collect();
     let whole = ReviewedPair::new(documents, extra, None, options);
     let is_stream = whole.documents().stream.is_some();
 
@@ -106,7 +107,8 @@ fn stream_part(
     if has_extra_input || describe_one_resource(options) {
         return Some(StreamPart::Unpaired(PairingObstacle::OptionForResource));
     }
-    if PairRules::new(extra.rules.clone(), None).rules.rules().iter().any(|rule| is_for_list(rule)) {
+    let rules = PairRules::new(extra.rules.clone(), || RuleSubject::Unstated);
+    if rules.rules.rules().iter().any(|rule| is_for_list(rule) && !rules.is_borrowed(rule)) {
         return Some(StreamPart::Unpaired(PairingObstacle::RuleForList));
     }
     Some(StreamPart::Paired)
@@ -123,7 +125,12 @@ fn describe_one_resource(options: &Options) -> bool {
         || !options.overrides.is_empty()
 }
 
-fn compare(object: &InputObject, rules: Option<&[u8]>, options: &Options) -> ReviewedPair {
+fn compare(
+    object: &InputObject,
+    types: &TypeTokens,
+    rules: Option<&[u8]>,
+    options: &Options,
+) -> ReviewedPair {
     let [old, new] = object.documents.clone();
     let stream = object.stream_part();
     let are_strays = stream == Some(StreamPart::Strays);
@@ -135,8 +142,14 @@ fn compare(object: &InputObject, rules: Option<&[u8]>, options: &Options) -> Rev
     let reveal = options.reveal.iter().filter_map(|path| inside(path, &object.name)).collect();
 
     let object_name = Some(Rc::from(object.name.as_str()));
-    let documents =
-        Documents { excerpt: object.excerpt.clone(), object_name, stream, ..Documents::new(old, new) };
+    let input_types = Some(Rc::clone(types));
+    let documents = Documents {
+        excerpt: object.excerpt.clone(),
+        object_name,
+        input_types,
+        stream,
+        ..Documents::new(old, new)
+    };
     let extra = ExtraInputs { rules: rules.map(<[u8]>::to_vec), ..ExtraInputs::default() };
     ReviewedPair::new(documents, extra, None, Options { old_is, reveal, facts, ..options.clone() })
 }

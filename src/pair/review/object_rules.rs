@@ -2,7 +2,7 @@
 
 use crate::read::excerpt::InputObject;
 use crate::read::objects::StreamPart;
-use crate::resource::Documents;
+use crate::resource::{Documents, hidden_pattern};
 use json_diff::diagnostic::Span;
 use json_diff::path::{Path, Step};
 use resource_diff::compare::reach_into_strings;
@@ -71,23 +71,6 @@ pub fn with_stream_secrets(rules: Rc<Rules>, documents: &Documents) -> Rc<Rules>
         }
     }
     Rc::new(Rules::clone(&rules).before(copies))
-}
-
-/// The values that the list must hide because of a rule. No rule decodes a string there, so one that holds a
-/// secret is hidden whole.
-fn hidden_pattern(rule: &Rule, rules: &Rules) -> Option<Path> {
-    let hides = |word| matches!(word, Word::Scope(Scope::Secret | Scope::Hashed));
-    let decodes = |term: &Term| term.exposes_paths() && !term.is_of_containers();
-
-    if rule.words.iter().any(|term| hides(term.word)) {
-        let mut outer = (1..rule.pattern.0.len()).map(|length| Path(rule.pattern.0[..length].to_vec()));
-        let string = outer.find(|path| rules.at(path).resolved.equalities().iter().any(decodes));
-        return Some(string.unwrap_or_else(|| rule.pattern.clone()));
-    }
-
-    let holds_secret =
-        rule.words.iter().any(decodes) && rules.have_below(rules.at(&rule.pattern).level(), hides);
-    holds_secret.then(|| rule.pattern.clone())
 }
 
 fn is_in_stray(key: &str, documents: &Documents) -> bool {

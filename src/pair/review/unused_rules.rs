@@ -1,10 +1,9 @@
 //! Says why a rule matches nothing.
 
-use crate::secrets::is_meant_secret;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::Document;
 use resource_diff::compare::{reach, reach_into_strings};
-use resource_diff::rules::{Rule, Rules};
+use resource_diff::rules::{Rule, Rules, Scope, Word};
 use std::rc::Rc;
 
 /// One note for each unused rule.
@@ -23,6 +22,14 @@ pub fn unused_notes(unused: &[Rc<Rule>], rules: &Rules, documents: [&Rc<Document
         Problem::new(Code::RuleUnused, format!("`{}` {reason}", rule.pattern), rule.span)
     };
     unused.iter().filter(|rule| !is_meant_secret(rule, rules)).map(note).collect()
+}
+
+/// Whether a rule does nothing but hide values, and is one that `with_meant_secrets` added or extended.
+fn is_meant_secret(rule: &Rc<Rule>, rules: &Rules) -> bool {
+    let is_relative = |other: &Rc<Rule>| other.span == rule.span && !Rc::ptr_eq(other, rule);
+    rule.span.end > 0
+        && rule.words.iter().all(|term| term.word == Word::Scope(Scope::Secret))
+        && rules.rules().iter().any(is_relative)
 }
 
 /// The rules that match only inside a string that no rule opens.

@@ -35,12 +35,12 @@ impl ReviewedPlan {
     pub(super) fn rule_diagnostics(plans: &[&ReviewedPlan]) -> Vec<Diagnostic> {
         let Some(first) = plans.first() else { return Vec::new() };
 
-        let mut names = BTreeSet::new();
+        let mut resources = Vec::new();
         let mut needing_rules = Vec::new();
         let mut mistakes: Vec<Problem> = Vec::new();
         for plan in plans.iter().filter(|plan| plan.rule_text.is_some()) {
             for ((id, change), decided) in with_ids(plan.changes()).zip(&plan.resources) {
-                names.extend([change.address.as_str(), &change.r#type]);
+                resources.push((change.address.as_str(), change.r#type.as_str()));
                 let has_stated_action = change.tool.info.cli.is_some() || change.stated.is_some();
                 if has_stated_action || plan.inputs.plan.sides != ComparedSides::Planned {
                     continue;
@@ -63,8 +63,8 @@ impl ReviewedPlan {
         // nothing in this plan.
         let are_lists =
             plans.iter().all(|plan| plan.changes().iter().all(|change| change.tool.lists_own_resources));
-        let used_names = if are_lists { None } else { Some(&names) };
-        first.inputs.rules.diagnostics(used_names, &needing_rules, mistakes)
+        let resources = if are_lists { None } else { Some(&resources[..]) };
+        first.inputs.rules.diagnostics(resources, &needing_rules, mistakes)
     }
 
     fn rule_mistakes(&self, id: ChangeId) -> Vec<Problem> {

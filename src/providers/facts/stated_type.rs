@@ -29,12 +29,15 @@ pub fn stated_type(documents: [&Document; 2]) -> Option<StatedType> {
     Some(first)
 }
 
-/// Names `{"apiVersion": "apps/v1", "kind": "Job"}` as Pulumi does: `kubernetes:apps/v1:Job`.
 fn of_manifest(root: Cursor) -> Option<StatedType> {
+    Some(StatedType { name: manifest_token(root)?, roots: vec![Path::default()], is_manifest: true })
+}
+
+/// Names `{"apiVersion": "apps/v1", "kind": "Job"}` as Pulumi does: `kubernetes:apps/v1:Job`.
+pub fn manifest_token(root: Cursor) -> Option<String> {
     let version = root.text_of("apiVersion").filter(|version| version == "v1" || version.contains("/v"))?;
     let group = if version == "v1" { "core/" } else { "" };
-    let name = format!("kubernetes:{group}{version}:{}", root.text_of("kind")?);
-    Some(StatedType { name, roots: vec![Path::default()], is_manifest: true })
+    Some(format!("kubernetes:{group}{version}:{}", root.text_of("kind")?))
 }
 
 /// Reads one resource that was cut out of a template, a state or a Pulumi program.

@@ -1,5 +1,6 @@
 //! The input documents of a decision.
 
+use super::rule_subject::TypeTokens;
 use crate::model::{Gaps, ResourceSide};
 use crate::read::excerpt::{Excerpt, InputObject};
 use crate::read::objects::StreamPart;
@@ -30,6 +31,8 @@ pub struct Documents {
     pub objects: Option<Rc<Vec<InputObject>>>,
     /// If they are one of those objects, its name.
     pub object_name: Option<Rc<str>>,
+    /// If they are one of those objects, the Kubernetes types of all.
+    pub input_types: Option<TypeTokens>,
     pub stream: Option<StreamPart>,
     /// The secrets that earlier comparisons of these documents hid because of their types and provider facts.
     pub earlier_secrets: Vec<Rc<EarlierSecrets>>,
@@ -54,6 +57,7 @@ impl Documents {
             excerpt: None,
             objects: None,
             object_name: None,
+            input_types: None,
             stream: None,
             earlier_secrets: Vec::new(),
         }

@@ -4,7 +4,7 @@
 //! - `resource` compares old and new, and `three_way` adds the remote state.
 //! - `plan_metadata` has the plan's metadata, and `plan_mismatch` finds where it contradicts the values.
 //! - `entries` has what is particular to an entry of a tool's own list.
-//! - `rule_selection` selects the rules for a resource.
+//! - `rule_selection` selects the rules for a resource, by its `rule_names`. Two documents have a `rule_subject`.
 
 mod documents;
 mod entries;
@@ -12,7 +12,9 @@ mod option_path;
 mod plan_metadata;
 mod plan_mismatch;
 mod resource;
+mod rule_names;
 mod rule_selection;
+mod rule_subject;
 mod secret_keys;
 mod three_way;
 mod undisplayed;
@@ -21,6 +23,7 @@ pub use documents::{Documents, EarlierSecrets, limits};
 pub use plan_metadata::{NewIs, PlanMetadata, PlanMismatch, UPSTREAM_REASONS, Upstream};
 pub use resource::ResourceDecision;
 pub use rule_selection::{PairRules, PlanRules, ReadRules};
+pub use rule_subject::{RuleSubject, TypeTokens, hidden_pattern};
 pub use secret_keys::SECRET_TESTS;
 pub use three_way::join::{JoinedDifference, ThreeNodes};
 pub use three_way::policy::{PolicyDecision, PolicyStep};

@@ -1,14 +1,15 @@
 //! Selects a resource's rules by type and, in a plan, by address.
 
+use super::rule_names::{address_names, names_of, type_names};
+use super::rule_subject::{RuleSubject, SelectedRules, rules_under};
 use crate::read::parsing;
 use crate::schema::diagnostics::{diagnostics, first_of};
 use crate::schema::{Diagnostic, Input};
-use json_diff::diagnostic::{Code, Problem};
+use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Limits, ParseFailure, Source};
 use resource_diff::name_list::listed;
 use resource_diff::rules::{
-    ANY_TYPE, Cost, Flag, Rule, RuleTable, Rules, Scope, Term, Word, check, check_set, compile, is_refused,
-    names, type_warnings,
+    Cost, Flag, Rule, RuleTable, Rules, Scope, Term, Word, check, check_set, is_refused, names, type_warnings,
 };
 
 use indexmap::IndexMap;
@@ -22,6 +23,9 @@ use std::rc::Rc;
 #[derive(Default)]
 pub struct PairRules {
     pub rules: Rc<Rules>,
+    /// Warns of the types that no manifest has. Only a whole input can show that.
+    pub unused_types: Option<Problem>,
+    borrowed: Vec<Rc<Rule>>,
     problems: Vec<Problem>,
     /// The refused rules of all types.
     refused: Vec<Problem>,
@@ -29,8 +33,8 @@ pub struct PairRules {
 }
 
 impl PairRules {
-    /// Returns the rules for a type. A provider passes the same few texts again and again, so they are compiled once.
-    pub fn new(text: Option<Vec<u8>>, type_name: Option<&str>) -> Rc<PairRules> {
+    /// Returns the rules for a subject. A provider passes the same few texts again and again, so they are compiled once.
+    pub fn new(text: Option<Vec<u8>>, subject: impl FnOnce() -> RuleSubject) -> Rc<PairRules> {
         let Some(text) = text else { return Rc::default() };
         CACHE.with_borrow_mut(|cache| {
             if cache.size > MAX_CACHED_BYTES + text.len() {
@@ -41,25 +45,32 @@ impl PairRules {
                 *size += text.len();
                 (ReadRules::new(text.clone()), BTreeMap::new())
             });
-            Rc::clone(compiled.entry(type_name.map(str::to_owned)).or_insert_with(|| {
-                let of_type = PairRules::compile(read, type_name);
+            Rc::clone(compiled.entry(subject()).or_insert_with_key(|subject| {
+                let of_type = PairRules::compile(read, subject);
                 *size += COMPILED_TYPE_BYTES + COMPILED_RULE_BYTES * of_type.rules.rules().len();
                 Rc::new(of_type)
             }))
         })
     }
 
-    fn compile(read: &ReadRules, type_name: Option<&str>) -> PairRules {
+    fn compile(read: &ReadRules, subject: &RuleSubject) -> PairRules {
         let ReadRules { set, source, problems, .. } = read;
-        let (mut rules, own) = compile(set, type_name);
+        let SelectedRules { mut rules, problems: own, borrowed, unused_types } = subject.select(set);
         let problems: Vec<Problem> = problems.iter().cloned().chain(own).collect();
         rules.record_errors(problems.iter().chain(&check(&rules)));
         PairRules {
             rules: Rc::new(rules),
+            unused_types,
+            borrowed,
             problems,
             refused: read.refused().to_vec(),
             source: source.clone(),
         }
+    }
+
+    /// Whether a rule was written under another name, or may be a copy of one that was.
+    pub fn is_borrowed(&self, rule: &Rule) -> bool {
+        self.borrowed.iter().any(|borrowed| rule.span == borrowed.span || rule.span == Span::default())
     }
 
     /// Diagnoses the rules. The problems in `unused` and `mistakes` were found by applying them.
@@ -83,7 +94,7 @@ fn add_new(problems: &mut Vec<Problem>, others: &[Problem]) {
     problems.extend(others.iter().filter(|other| known.insert(other.identity())).cloned());
 }
 
-/// Rules by address (if there are any for it), type, and the paths that a plan adds.
+/// Rules by address (if it selects any), type, and the paths that a plan adds.
 type LookedUp = IndexMap<(Option<String>, String, Vec<Path>), Rc<Rules>>;
 
 /// The rules for the resources of a plan.
@@ -100,17 +111,14 @@ impl PlanRules {
     /// The rules for a resource, in order of precedence: by address, by type, then for all types. The plan's
     /// replace paths are `immutable`, at a lower precedence than any user rule.
     pub fn rules(&self, address: &str, r#type: &str, replace_paths: &[Path]) -> Rc<Rules> {
-        let has_address_rules = self.read.set.named(address).next().is_some();
+        let has_address_rules = !address_names(&self.read.set, address).is_empty();
         let key = (has_address_rules.then(|| address.to_owned()), r#type.to_owned(), replace_paths.to_vec());
         if let Some(rules) = self.looked_up.borrow().get(&key) {
             return Rc::clone(rules);
         }
 
-        let address_rules = self.read.set.named(address);
-        let type_rules =
-            self.read.set.named(r#type).filter(|rules| rules.name != address && rules.name != ANY_TYPE);
-        let (mut rules, conflicts) =
-            Rules::new(address_rules.chain(type_rules).chain(self.read.set.named(ANY_TYPE)));
+        let set = &self.read.set;
+        let (mut rules, conflicts) = rules_under(set, &names_of(set, Some(address), &[r#type]));
         rules.record_errors(self.read.problems.iter().chain(&conflicts).chain(&check(&rules)));
 
         let immutable = vec![Term::new(Word::Cost(Cost::Immutable), "")];
@@ -126,11 +134,11 @@ impl PlanRules {
         !self.read.set.types.is_empty() && self.rules(address, r#type, &[]).rules().iter().any(speaks)
     }
 
-    /// Diagnoses the rules. With the `used` addresses and types, rules for any others get a warning. `by_rules` has the address
-    /// and type of each resource whose action depends on rules alone.
+    /// Diagnoses the rules. With the address and type of all `resources`, rules for any others get a warning. `by_rules` has
+    /// those whose action depends on rules alone.
     pub fn diagnostics(
         &self,
-        used: Option<&BTreeSet<&str>>,
+        resources: Option<&[(&str, &str)]>,
         by_rules: &[(&str, &str)],
         mistakes: Vec<Problem>,
     ) -> Vec<Diagnostic> {
@@ -144,7 +152,9 @@ impl PlanRules {
         }
         add_new(&mut problems, self.read.refused());
 
-        let mut unused = names(set).filter(|name| used.is_some_and(|used| !used.contains(name))).peekable();
+        let used = resources.map(|resources| used_names(set, resources));
+        let mut unused =
+            names(set).filter(|name| used.as_ref().is_some_and(|used| !used.contains(name))).peekable();
         if unused.peek().is_some() {
             let message = format!(
                 "the rules for {} match no resource type or address in the plan",
@@ -153,12 +163,19 @@ impl PlanRules {
             problems.push(Problem::new(Code::TypeUnused, message, None));
         }
 
-        let types = by_rules.iter().filter(|(address, _)| set.named(address).next().is_none());
-        let types: BTreeSet<&str> = types.map(|(_, r#type)| *r#type).collect();
-        problems.extend(types.iter().flat_map(|r#type| type_warnings(set, r#type)));
+        let types = by_rules.iter().filter(|(address, _)| address_names(set, address).is_empty());
+        let types: BTreeSet<&str> = types.map(|(_, r#type)| *r#type).gather();
+        let without_rules = types.into_iter().filter(|r#type| type_names(set, r#type).is_empty());
+        problems.extend(without_rules.flat_map(|r#type| type_warnings(set, r#type)));
 
         diagnostics(problems, Input::Rules, &self.read.source)
     }
+}
+
+fn used_names<'s>(set: &'s RuleTable, resources: &[(&str, &str)]) -> BTreeSet<&'s str> {
+    let types: BTreeSet<&str> = resources.iter().map(|(_, r#type)| *r#type).gather();
+    let by_address = resources.iter().flat_map(|(address, _)| address_names(set, address));
+    by_address.chain(types.into_iter().flat_map(|r#type| type_names(set, r#type))).gather()
 }
 
 /// A rule set with its source and its problems.
@@ -198,7 +215,7 @@ const MAX_CACHED_BYTES: usize = 4 << 20;
 const COMPILED_TYPE_BYTES: usize = 2048;
 const COMPILED_RULE_BYTES: usize = 32;
 
-type CompiledTypes = BTreeMap<Option<String>, Rc<PairRules>>;
+type CompiledTypes = BTreeMap<RuleSubject, Rc<PairRules>>;
 
 /// Recent rule sets, each compiled for the types that it was used with.
 #[derive(Default)]

@@ -1,0 +1,56 @@
+//! Lists the names under which a rule set may have the rules of one resource, most specific first.
+//!
+//! ```text
+//! resource                        also selected by
+//! module.a["eu"].aws_vpc.b[0]     module.a["eu"].aws_vpc.b, module.a.aws_vpc.b
+//! aws:lambda/function:Function    aws:lambda:Function
+//! kubernetes:apps/v1:Deployment   Deployment, and the token of any version
+//! ```
+
+use crate::model::address::{instance_keys, without_instances};
+use crate::providers::quirks::short_type;
+use resource_diff::rules::{ANY_TYPE, RuleTable, names};
+
+/// The names in `set` that select a resource.
+pub fn names_of<'s>(set: &'s RuleTable, address: Option<&str>, types: &[impl AsRef<str>]) -> Vec<&'s str> {
+    let by_address = address.map_or_default(|address| address_names(set, address));
+    let by_type = types.iter().flat_map(|r#type| type_names(set, r#type.as_ref()));
+
+    let mut all = Vec::new();
+    for name in by_address.into_iter().chain(by_type) {
+        if !all.contains(&name) {
+            all.push(name);
+        }
+    }
+    all
+}
+
+pub fn address_names<'s>(set: &'s RuleTable, address: &str) -> Vec<&'s str> {
+    if !address.contains('[') || set.types.is_empty() {
+        return Vec::from_iter(listed(set, address));
+    }
+
+    let own_key = instance_keys(address).pop().filter(|key| key.end == address.len());
+    let block = own_key.map_or(address, |key| &address[..key.start]);
+    [address, block, &without_instances(address)].into_iter().filter_map(|name| listed(set, name)).collect()
+}
+
+pub fn type_names<'s>(set: &'s RuleTable, r#type: &str) -> Vec<&'s str> {
+    let mut all = Vec::from_iter(listed(set, r#type));
+    if !r#type.contains(':') {
+        return all;
+    }
+
+    let short = short_type(r#type);
+    all.extend(names(set).filter(|name| *name != r#type && short_type(name) == short));
+
+    // Like kubectl, accept a kind in any letter case.
+    if let Some((_, kind)) = r#type.strip_prefix("kubernetes:").and_then(|rest| rest.rsplit_once(':')) {
+        all.extend(names(set).filter(|name| name.eq_ignore_ascii_case(kind)));
+    }
+    all
+}
+
+fn listed<'s>(set: &'s RuleTable, name: &str) -> Option<&'s str> {
+    set.named(name).next().map(|rules| rules.name.as_str()).filter(|name| *name != ANY_TYPE)
+}

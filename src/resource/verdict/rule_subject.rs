@@ -1,0 +1,150 @@
+//! Chooses the rules for two documents by what is known of their type.
+//!
+//! A manifest gets the rules of its own kind. If the rule set has only one type, every other object borrows some of them:
+//!
+//! ```text
+//! rule set              objects               the StatefulSet gets
+//! Deployment            Deployment too        the `secret` rules
+//! shop                  no such object        the `secret` rules, and those that force replacement
+//! Deployment, Service   any                   nothing
+//! ```
+
+use super::rule_names::{names_of, type_names};
+use json_diff::diagnostic::{Code, Problem};
+use json_diff::path::Path;
+use resource_diff::name_list::listed;
+use resource_diff::rules::{ANY_TYPE, Cost, Rule, RuleTable, Rules, Scope, Term, Word, compile, names};
+use std::rc::Rc;
+
+const SECRET: Word = Word::Scope(Scope::Secret);
+
+/// Types such as `kubernetes:apps/v1:Deployment`.
+pub type TypeTokens = Rc<[String]>;
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum RuleSubject {
+    /// The `type` option names it.
+    Given(String),
+    Unstated,
+    /// One manifest, with the types of all objects in its input.
+    Manifest {
+        own: TypeTokens,
+        all: TypeTokens,
+    },
+    /// A whole input whose manifests are compared one by one.
+    Manifests(TypeTokens),
+}
+
+#[derive(Default)]
+pub struct SelectedRules {
+    pub rules: Rules,
+    pub problems: Vec<Problem>,
+    /// Those that were written under another name.
+    pub borrowed: Vec<Rc<Rule>>,
+    /// Warns of the types that no manifest has.
+    pub unused_types: Option<Problem>,
+}
+
+impl RuleSubject {
+    pub fn select(&self, set: &RuleTable) -> SelectedRules {
+        let (rules, problems) = match self {
+            Self::Given(name) => compile(set, Some(name)),
+            Self::Unstated => compile(set, None),
+            Self::Manifest { own, .. } => rules_under(set, &names_of(set, None, own)),
+            Self::Manifests(_) => rules_under(set, &[]),
+        };
+
+        let unused = self.unused_names(set);
+        let borrowed = self.borrowed_rules(set, &unused);
+        let rules = if borrowed.is_empty() { rules } else { rules.overridden_by(borrowed.clone()) };
+        SelectedRules { rules, problems, borrowed, unused_types: unused_warning(set, &unused) }
+    }
+
+    fn borrowed_rules(&self, set: &RuleTable, unused: &[&str]) -> Vec<Rc<Rule>> {
+        match (self, only_type(set)) {
+            // As in `diff`, only the exact name decides.
+            (Self::Given(name), _) => {
+                let mut spellings = type_names(set, name);
+                spellings.retain(|spelling| spelling != name);
+                hiding_rules(set, &spellings)
+            }
+            // The documents may be of any of the types.
+            (Self::Unstated, None) => hiding_rules(set, &Vec::from_iter(names(set))),
+            (Self::Manifest { own, .. }, Some(only)) if names_of(set, None, own).is_empty() => {
+                let mut forcing = listed_rules(set, unused);
+                forcing.retain(|rule| rule.is_users_cost_from(Cost::LOWEST_FORCING));
+                [hiding_rules(set, &[only]), forcing].concat()
+            }
+            // The whole input decides nothing. It hides what its objects hide, and finds the paths that match in none.
+            (Self::Manifests(all), only) => {
+                let used = only.map_or_else(|| names_of(set, None, all), |only| vec![only]);
+                let mut rules = hiding_rules(set, &used);
+                let others = listed_rules(set, &used).into_iter().filter(|rule| !rule.has(SECRET));
+                rules.extend(others.map(|rule| rule.keeping(&|_| false)));
+                rules
+            }
+            (Self::Unstated | Self::Manifest { .. }, _) => Vec::new(),
+        }
+    }
+
+    /// The names that select no manifest of the input.
+    fn unused_names<'s>(&self, set: &'s RuleTable) -> Vec<&'s str> {
+        let (Self::Manifest { all, .. } | Self::Manifests(all)) = self else { return Vec::new() };
+
+        let used = names_of(set, None, all);
+        names(set).filter(|name| !used.contains(name)).collect()
+    }
+}
+
+/// The rules under some names, and then those for all types.
+pub fn rules_under(set: &RuleTable, names: &[&str]) -> (Rules, Vec<Problem>) {
+    Rules::new(names.iter().chain(&[ANY_TYPE]).flat_map(|name| set.named(name)))
+}
+
+fn only_type(set: &RuleTable) -> Option<&str> {
+    names(set).next().filter(|first| names(set).all(|name| name == *first))
+}
+
+fn listed_rules(set: &RuleTable, names: &[&str]) -> Vec<Rc<Rule>> {
+    Rules::new(names.iter().flat_map(|name| set.named(name))).0.rules().to_vec()
+}
+
+/// Rules that hide the same values as those under some names, and change no comparison.
+fn hiding_rules(set: &RuleTable, names: &[&str]) -> Vec<Rc<Rule>> {
+    let mut hiding = Vec::new();
+    for name in names {
+        let (rules, _) = Rules::new(set.named(name));
+        for rule in rules.rules() {
+            let secret = |pattern| Rc::new(Rule::new(pattern, vec![Term::new(SECRET, "")], rule.span));
+            hiding.extend(hidden_pattern(rule, &rules).map(secret));
+        }
+    }
+    hiding
+}
+
+/// The values to hide because of a rule, where no rule decodes a string. One that holds a secret is hidden whole.
+pub fn hidden_pattern(rule: &Rule, rules: &Rules) -> Option<Path> {
+    let hides = |word| matches!(word, Word::Scope(Scope::Secret | Scope::Hashed));
+    let decodes = |term: &Term| term.exposes_paths() && !term.is_of_containers();
+
+    if rule.words.iter().any(|term| hides(term.word)) {
+        let mut outer = (1..rule.pattern.0.len()).map(|length| Path(rule.pattern.0[..length].to_vec()));
+        let string = outer.find(|path| rules.at(path).resolved.equalities().iter().any(decodes));
+        return Some(string.unwrap_or_else(|| rule.pattern.clone()));
+    }
+
+    let holds_secret =
+        rule.words.iter().any(decodes) && rules.have_below(rules.at(&rule.pattern).level(), hides);
+    holds_secret.then(|| rule.pattern.clone())
+}
+
+fn unused_warning(set: &RuleTable, unused: &[&str]) -> Option<Problem> {
+    if unused.is_empty() {
+        return None;
+    }
+
+    let message = format!("the rules for {} match no object's kind", listed(unused.iter().copied(), ", "));
+    let warning = Problem::new(Code::TypeUnused, message, None);
+    let note = "Only those that hide a value or force replacement apply. To apply all, name the type `*`.";
+    Some(if only_type(set).is_some() { warning.with_note(note) } else { warning })
+}
