@@ -9,6 +9,8 @@ pub struct PairAttributes {
     pub r#type: String,
     pub old: Rc<Document>,
     pub new: Rc<Document>,
+    /// False for an excerpt.
+    pub is_whole: bool,
     /// The differences that lead to an update or a replacement.
     pub changed: Vec<Path>,
     /// Those of them that the input or a rule marks as secret.

@@ -39,6 +39,7 @@ impl ReviewedPair {
                 r#type: name.clone(),
                 old,
                 new,
+                is_whole: reviewed.documents.excerpt.is_none(),
                 changed: relative_to(root, &changed),
                 sensitive: relative_to(root, &sensitive),
             }

@@ -132,6 +132,15 @@ impl<'p> ResourceSettings<'p> {
         self.omitted() != OmittedMembers::Nothing
     }
 
+    /// The old values, unless the input hides some.
+    pub fn whole_prior(&self) -> Option<Cursor<'_>> {
+        let documents = &self.values.as_ref()?.documents;
+        let prints_all = self.omitted() == OmittedMembers::Attributes && documents.lifecycle().is_some();
+        let is_redacted = !self.change.printed.redacted_paths.is_empty()
+            || !self.change.printed.valueless_changes.is_empty();
+        ((prints_all || !self.hides_settings()) && !is_redacted).then(|| Cursor::root(&documents.old))
+    }
+
     /// Whether further blocks with this setting may exist beside those that the input shows.
     pub fn may_hide_block_of(&self, name: &str) -> bool {
         self.hides_settings() && name.contains('.')

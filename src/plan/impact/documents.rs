@@ -3,7 +3,9 @@
 use super::attributes::ResourceSettings;
 use super::deletion::{deletion_stake, gravest, indirect_stake};
 use super::object_expiry::{earlier_expiry, rules_of};
-use super::scale_down::{SCALE_POLICY, SCALE_SETTINGS, is_stateful_set, scale_down_stake};
+use super::scale_down::{
+    SCALE_POLICY, SCALE_SETTINGS, is_stateful_set, lacks_claim_templates, scale_down_stake,
+};
 use super::update::{expiry_stake, update_stake};
 use super::{Assessed, data_loss};
 use crate::model::{PairAttributes, ResourceChange, Section, ToolProfile, Truth};
@@ -29,7 +31,9 @@ pub fn assess_documents_destruction(
 ) -> Assessed {
     let stake =
         gravest(all.iter().filter_map(|attributes| lost_in_destruction(tool, attributes, may_keep_claims)));
-    let unknown_type = all.first().is_none_or(|first| !ResourceType::get(tool, &first.r#type).is_known());
+    let unknown_type = all
+        .first()
+        .is_none_or(|first| !ResourceType::get(tool, &first.r#type).is_known_for(|| whole_old(first)));
 
     let data_loss = match &stake {
         Some(stake) => data_loss(stake),
@@ -52,7 +56,8 @@ fn lost_in_update(tool: &'static ToolProfile, attributes: &PairAttributes) -> Op
     let change = change_of(tool, attributes);
     let settings = ResourceSettings::new(&change, &resource_type, Some(ResourceValues::of_pair(attributes)));
 
-    if is_stateful_set && SCALE_SETTINGS.into_iter().any(is_changed) {
+    let may_have_claims = is_stateful_set && !whole_old(attributes).is_some_and(lacks_claim_templates);
+    if may_have_claims && SCALE_SETTINGS.into_iter().any(is_changed) {
         // An apply keeps a policy that New omits, unless the same tool has set it.
         let planned = settings.planned(SCALE_POLICY);
         let policy = if planned.is_empty() { settings.prior(SCALE_POLICY) } else { planned };
@@ -102,6 +107,10 @@ fn expired_by_new_policy(resource_type: &ResourceType, settings: &ResourceSettin
         *resource_type.updates.iter().find(|(_, update)| update.when == LossTrigger::ObjectExpiry)?;
     let expiry = earlier_expiry(&[], &rules_of(settings, &update.property, Side::New))?;
     Some(expiry_stake(category, update, &expiry))
+}
+
+fn whole_old(attributes: &PairAttributes) -> Option<Cursor<'_>> {
+    attributes.is_whole.then(|| Cursor::root(&attributes.old))
 }
 
 fn change_of(tool: &'static ToolProfile, attributes: &PairAttributes) -> ResourceChange {

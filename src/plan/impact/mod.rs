@@ -341,7 +341,8 @@ impl<'a> TypedChange<'a> {
 
     fn is_unknown_type(&self) -> bool {
         let is_stated_stateless = self.change.is_stateful == Some(false) && !self.resource_type.is_opaque();
-        !self.resource_type.is_known() && !is_stated_stateless
+        let settings = LazyCell::new(|| self.settings());
+        !self.resource_type.is_known_for(|| settings.whole_prior()) && !is_stated_stateless
     }
 
     /// Whether a successor takes the place of an object of which neither the catalog nor the tool says if it holds data.

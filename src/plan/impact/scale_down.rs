@@ -3,6 +3,7 @@
 use super::attributes::{ResourceSettings, Setting};
 use crate::providers::stateful::ResourceType;
 use crate::schema::{Ending, Stake};
+use resource_diff::syntax::cursor::Cursor;
 
 const STATEFUL_SETS: &str = "kubernetes_stateful_set kubernetes_stateful_set_v1";
 
@@ -15,6 +16,15 @@ pub const SCALE_SETTINGS: [&str; 2] = [REPLICAS, FIRST_ORDINAL];
 
 pub fn is_stateful_set(resource_type: &ResourceType) -> bool {
     resource_type.is_one_of(STATEFUL_SETS)
+}
+
+/// Whether a manifest shows that its pods have no claims. One without a pod template is only a patch.
+pub fn lacks_claim_templates(manifest: Cursor) -> bool {
+    let Some(spec) = manifest.get("spec") else { return false };
+
+    let has_templates =
+        spec.get("volumeClaimTemplates").is_some_and(|all| !matches!(all.json(), "null" | "[]"));
+    manifest.has("kind") && spec.has("template") && !has_templates
 }
 
 /// The policy must be in the input. It is rarely set, and a preview without values would otherwise warn of every edit.

@@ -12,7 +12,8 @@ pub fn stated_type(plan: &ReviewedPlan, index: ChangeId, generic: &ResourceType)
     }
 
     let settings = ResourceSettings::new(&plan.changes()[index], generic, plan.resource_values(index));
-    Some(Rc::new(ResourceType::of_api_object(&api_token(&settings)?))).filter(|stated| stated.is_known())
+    Some(Rc::new(ResourceType::of_api_object(&api_token(&settings)?)))
+        .filter(|stated| stated.is_known_for(|| settings.whole_prior()))
 }
 
 /// The name that the catalog has for the object of a generic resource, such as `kubernetes:apps:Deployment`.

@@ -1,6 +1,8 @@
 //! Helm's annotations, and its output that is no stream of manifests.
 
 use crate::providers::facts::kubernetes::{built_in_kind, stored_data};
+use crate::providers::facts::manifest_token;
+use crate::providers::stateful::ResourceType;
 use json_diff::diagnostic::Problem;
 use json_diff::json::{self, ParseFailure};
 use resource_diff::syntax::cursor::Cursor;
@@ -26,17 +28,25 @@ pub fn is_recreated_hook(old: Cursor, new: Cursor) -> bool {
     is_hook(new) && (is_deleted_first(new) || is_deleted_after(old))
 }
 
-/// The data that each upgrade deletes with a hook, even if the hook is unchanged. Any custom resource may have some.
+/// The data that each upgrade deletes with a hook, even if the hook is unchanged. A custom resource may have some,
+/// unless the catalog knows better.
 pub fn data_of_deleted_hook(old: Cursor, new: Cursor) -> Option<&'static str> {
     if !is_hook_deleted_by_upgrade(old, new) {
         return None;
     }
 
-    if old.has("apiVersion") && built_in_kind(old).is_none() {
+    if old.has("apiVersion") && built_in_kind(old).is_none() && !is_stateless(old) {
         return Some("any data that it manages, because Helm deletes this hook in an upgrade");
     }
     stored_data(&old.text_of("kind")?, old)
         .map(|_| "everything in it, because Helm deletes this hook in an upgrade")
+}
+
+fn is_stateless(manifest: Cursor) -> bool {
+    let Some(token) = manifest_token(manifest) else { return false };
+
+    let resource_type = ResourceType::of_api_object(&token);
+    resource_type.category.is_none() && resource_type.is_known_for(|| Some(manifest))
 }
 
 /// Whether an upgrade deletes the object that the same hook has left. Helm never deletes a definition.

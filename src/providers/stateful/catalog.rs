@@ -4,11 +4,13 @@ use super::cloud_control;
 use super::facts::{
     CATEGORIES, Category, GUARDS, Guard, LossyDeletion, LossyUpdate, MigrationStep, TYPES, TypeList, Variant,
 };
-use super::spelling::name_hash;
+use super::spelling::{is_same_name, name_hash};
 use crate::model::ToolProfile;
 use crate::providers::quirks::{TOOLS, TypeNames, fold_type};
 use crate::schema::{Ending, HoldsData, Stake};
 use json_diff::glob::matches_glob;
+use json_diff::pulumi_value::has_opaque;
+use resource_diff::syntax::cursor::Cursor;
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -135,6 +137,17 @@ impl ResourceType {
         })
     }
 
+    /// Like `is_known`, for one object. `whole` gives its old values, if the input shows all of them.
+    pub fn is_known_for<'d>(&self, whole: impl FnOnce() -> Option<Cursor<'d>>) -> bool {
+        let Some(key) = TYPES.stateless_without.get(&self.names[0]) else { return self.is_known() };
+
+        let is_readable = |old: &Cursor| {
+            let (document, node) = old.location();
+            sets_key(*old, "spec") && !has_opaque(document, node)
+        };
+        whole().filter(is_readable).is_some_and(|old| !sets_key(old, key))
+    }
+
     /// Whether the catalog says that the type can hold anything.
     pub fn is_opaque(&self) -> bool {
         self.is_in(&TYPES.opaque)
@@ -156,6 +169,14 @@ impl ResourceType {
             })
         })
     }
+}
+
+/// Whether a key at any depth has another value than null or `false`.
+fn sets_key(root: Cursor, key: &str) -> bool {
+    let (document, root) = root.location();
+    let maps = document.descendants(root).map(|node| Cursor::at(document, node));
+    let mut members = maps.flat_map(Cursor::members);
+    members.any(|(name, value)| is_same_name(&name, key) && !matches!(value.json(), "null" | "false"))
 }
 
 /// The ID of the tool that writes types as `AWS::S3::Bucket`, `aws:s3/bucket:Bucket` or `aws_s3_bucket`.

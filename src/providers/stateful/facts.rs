@@ -207,6 +207,8 @@ pub struct OtherTypes {
     pub identifiers: TypeList,
     pub deleted_only_if_empty: Vec<String>,
     pub opaque: TypeList,
+    /// The types that are stateless, unless the object has this key at some depth.
+    pub stateless_without: BTreeMap<String, String>,
     pub stateless_families: TypeList,
     pub stateless: TypeList,
 }
