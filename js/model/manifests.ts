@@ -15,6 +15,12 @@ export const isUnchangedLossyHook = (conclusion: Conclusion): boolean =>
   hasReason(conclusion, "stored-data") &&
   !isDeletedByHelm(conclusion);
 
+/** The edited keys of a custom resource for which its operator may delete data. */
+export function storageKeys({ reasons }: Conclusion): string[] {
+  const edits = reasons.filter(({ kind }) => kind === "storage-key");
+  return [...new Set(edits.map(({ detail }) => detail))];
+}
+
 /** Whether the old object of a stream was read from a cluster, and so always has keys that New omits. */
 export const hasLiveOld = (conclusion: Conclusion): boolean => hasReason(conclusion, "live-old");
 

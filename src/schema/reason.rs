@@ -150,6 +150,8 @@ words! { (test)
         OtherObject = "other-object",
         /// The deleted object may store data, or an update deletes some, which the detail describes. The path is empty.
         StoredData = "stored-data",
+        /// The operator of a custom resource may delete data for this edit. The detail is the key that suggests it.
+        StorageKey = "storage-key",
         /// Helm does not delete this object, because of its annotations. The path is empty.
         HelmKeeps = "helm-keeps",
         /// The object is a hook, which Helm creates again instead of updating it. The path is empty.

@@ -63,6 +63,11 @@ fn add_finding(
     }
 
     let Some(applied) = applied else { return };
+    let may_delete_data = class.has_effect() && applied.edited_storage_key(context).is_some();
+    let keeps_condition = is_mutable_as_spec(applied, context) && applied.is_undecided(&path);
+    if !forces && (may_delete_data || keeps_condition) {
+        return coverage.conditional.push(path.to_string());
+    }
     if context.has_users_cost() || (forces && context.is_forced_by_users_inner_rule()) {
         return;
     }
@@ -73,6 +78,12 @@ fn add_finding(
     } else if !applied.is_listed(&path) {
         coverage.unlisted.push(path.to_string());
     }
+}
+
+/// Whether a manifest's difference has its cost from a rule of the user that names no key below `spec`.
+fn is_mutable_as_spec(applied: &AppliedFacts, context: &SiteContext) -> bool {
+    let Some((_, rule)) = &context.resolved().cost else { return false };
+    applied.facts.is_manifest && rule.source.is_none() && rule.pattern.keys().all(|key| key == "spec")
 }
 
 /// Whether only Old has the value, and the facts say that the service has not set it.

@@ -25,10 +25,19 @@ pub fn built_in_kind(manifest: Cursor) -> Option<String> {
 /// Whether the API server updates the whole `spec` of a type such as `kubernetes:example.com/v1:Wheel`. It does for a custom
 /// resource, unless a definition or a webhook objects, and it did in the retired group `extensions`.
 pub fn has_mutable_spec(name: &str) -> bool {
-    let group = name.split([':', '/']).nth(1).unwrap_or_default();
-    let is_built_in = KINDS["builtInGroups"].as_array().into_iter().flatten().any(|listed| *listed == group);
+    let group = group_of(name);
     let is_cloud_resource = CLOUD_GROUPS.iter().any(|suffix| group.ends_with(suffix));
-    group == "extensions" || (group.contains('.') && !is_built_in && !is_cloud_resource)
+    group == "extensions" || (is_custom_type(name) && !is_cloud_resource)
+}
+
+pub fn is_custom_type(name: &str) -> bool {
+    let group = group_of(name);
+    let is_built_in = KINDS["builtInGroups"].as_array().into_iter().flatten().any(|listed| *listed == group);
+    group.contains('.') && !is_built_in
+}
+
+fn group_of(name: &str) -> &str {
+    name.split([':', '/']).nth(1).unwrap_or_default()
 }
 
 /// Whether the API server is known to ignore a manifest's namespace.

@@ -10,6 +10,7 @@ mod live_values;
 mod merging;
 mod metadata;
 mod selector;
+mod storage;
 
 use super::conditions::EvaluatedCondition;
 use super::stated_type::StatedType;
@@ -18,7 +19,7 @@ pub use field::is_live_object;
 use field::{AddedValues, Field};
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
-pub use kinds::{built_in_kind, has_mutable_spec, is_cluster_scoped, stored_data};
+pub use kinds::{built_in_kind, has_mutable_spec, is_cluster_scoped, is_custom_type, stored_data};
 pub use live_values::LiveOrigin;
 use live_values::{KeyedList, LiveOnlyValues};
 pub use metadata::{added_namespace, is_autonamed, namespace_of};
@@ -26,6 +27,7 @@ use resource_diff::rules::{EqualityWord, Rules, Scope, Term, Word};
 use resource_diff::syntax::cursor::Cursor;
 pub use selector::unmatched_labels;
 use std::collections::BTreeMap;
+pub use storage::edited_storage_key;
 
 /// The table's entry for any other kind. It covers only the metadata.
 const CUSTOM_RESOURCE: &str = "kubernetes:apiextensions.k8s.io:CustomResource";
