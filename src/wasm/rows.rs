@@ -1,14 +1,12 @@
 //! Serializes the results that a report reads for every resource, for `js/bridge/rows.ts`. They cross as JSON text, because a call
 //! into JavaScript for each field would dominate their cost.
 
-use super::{Answer, ComparisonHandle, to_js};
 use crate::api::Comparison;
 use crate::model::Section;
 use crate::schema::{Report, Resource};
 use serde::Serialize;
 use std::mem::take;
 use std::ops::Range;
-use wasm_bindgen::prelude::*;
 
 /// How far back [`intern`] searches. Similar resources are usually adjacent.
 const RECENT_VALUES: usize = 16;
@@ -87,24 +85,4 @@ fn intern<T: PartialEq>(values: &mut Vec<T>, value: T) -> u32 {
         values.push(value);
         values.len() - 1
     }) as u32
-}
-
-#[wasm_bindgen]
-impl ComparisonHandle {
-    /// See [`Comparison::fingerprint`].
-    pub fn fingerprint(&self, resource: u32) -> Option<String> {
-        self.0.fingerprint(resource)
-    }
-
-    /// See [`Comparison::has_fingerprint`].
-    #[wasm_bindgen(js_name = hasFingerprint)]
-    pub fn has_fingerprint(&self, resource: u32, fingerprint: &str) -> Option<bool> {
-        self.0.has_fingerprint(resource, fingerprint)
-    }
-
-    /// See [`Comparison::refreshed_objects`].
-    #[wasm_bindgen(js_name = refreshedObjects)]
-    pub fn refreshed_objects(&self) -> Answer {
-        to_js(&self.0.refreshed_objects())
-    }
 }

@@ -6,7 +6,7 @@ use whyreplace::schema::UnlistedKind;
 /// An accessor's output, for one resource if it takes one.
 pub type Accessor = fn(&Comparison, u32) -> String;
 
-pub const ACCESSORS: [(&str, Accessor); 49] = [
+pub const ACCESSORS: [(&str, Accessor); 50] = [
     ("decided_outcome", |comparison, _| format!("{:?}", comparison.decided_outcome())),
     ("object_names", |comparison, _| format!("{:?}", comparison.object_names())),
     ("object", |comparison, _| format!("{:?}", comparison.object(0).map(|object| object.findings(0)))),
@@ -62,6 +62,8 @@ pub const ACCESSORS: [(&str, Accessor); 49] = [
         let names = ["password", "text", "blanks", "lines", "json", "tags.deep", "retyped", "marked"];
         format!("{:?}", comparison.settings(id, &names.map(str::to_owned)))
     }),
+    // It returns the user's own documents by design, for the page's call of `diff`.
+    ("input_json", |comparison, _| comparison.input_json().is_some().to_string()),
     // It returns the new document's own secrets by design. tests/package/pairs/pair-fix.test.ts checks that it has none of the old one.
     ("corrected_new", |comparison, _| comparison.corrected_new().is_some().to_string()),
     // Its names are only matched. tests/package/pairs/stream-gates.test.ts checks that a gate prints none.

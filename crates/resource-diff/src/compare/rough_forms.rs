@@ -11,7 +11,7 @@
 //!
 //! A rough form errs only toward a match: it ignores types and order, and omits any member that a keyword could excuse.
 
-use super::lists::counting_members;
+use super::canonical::counting_members;
 use crate::engine_keys::is_record;
 use crate::normalize::{self, NormalValue};
 use crate::rules::{EqualityWord, RuleState, Rules, Scope, Word, has_equality};

@@ -1,7 +1,6 @@
 //! The results and lookup tables of the analysis. Each is built on first use.
 
 use super::analyzed::{CascadeVerdict, ResourceAnalysis};
-use super::own_drift::Setters;
 use crate::plan::trace::id::ChangeId;
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -27,6 +26,9 @@ pub struct AnalysisCaches {
     /// One for each change.
     pub(super) waits_for_destruction: OnceCell<Vec<bool>>,
 }
+
+/// The resources that set each element of a parent's list, by the element's content, the list and the parent's name.
+pub(super) type Setters = BTreeMap<Vec<String>, Vec<ChangeId>>;
 
 /// The resources of one type, among which another owner of a setting is searched for.
 pub(super) struct TypeIndex {

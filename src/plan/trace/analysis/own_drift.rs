@@ -9,34 +9,15 @@
 //! the plan lists such a value as drift although nobody changed it outside the tool. A removed element and a protection that is
 //! turned off never count as such.
 
+use super::caches::Setters;
 use crate::model::Section;
 use crate::plan::trace::ReviewedPlan;
 use crate::plan::trace::id::{ChangeId, with_ids};
+use crate::providers::mirrored_lists::MirroredList;
 use crate::resource::{Documents, is_placeholder};
 use crate::schema::{Action, ChangeKind, DiffRow, RowMark};
 use json_diff::path::{Path, Step, covers};
 use resource_diff::syntax::cursor::Cursor;
-use std::collections::BTreeMap;
-
-/// A list attribute of a parent whose elements other resources set.
-#[derive(Clone, Copy)]
-enum MirroredList {
-    ManagedPolicies,
-    InlinePolicies,
-    Versioning,
-}
-
-/// The types that set an element, each with the attribute that names its parents.
-const SETTER_TYPES: [(&str, &str, MirroredList); 5] = [
-    ("aws_iam_role_policy_attachment", "role", MirroredList::ManagedPolicies),
-    ("aws_iam_role_policy_attachments_exclusive", "role_name", MirroredList::ManagedPolicies),
-    ("aws_iam_policy_attachment", "roles", MirroredList::ManagedPolicies),
-    ("aws_iam_role_policy", "role", MirroredList::InlinePolicies),
-    ("aws_s3_bucket_versioning", "bucket", MirroredList::Versioning),
-];
-
-/// The resources that set each element, by the list's attribute, the parent's name and the element's content.
-pub type Setters = BTreeMap<[String; 3], Vec<ChangeId>>;
 
 #[derive(Default)]
 pub struct OwnDrift {
@@ -61,15 +42,14 @@ impl ReviewedPlan {
     /// Empty unless the change is the drift of a role or a bucket.
     pub(in crate::plan::trace) fn own_drift(&self, id: ChangeId, documents: &Documents) -> OwnDrift {
         let change = &self.changes()[id];
-        let (name_attribute, lists): (_, &[_]) = match (change.section, change.r#type.as_str()) {
-            (Section::Drift, "aws_iam_role") => {
-                ("name", &[MirroredList::ManagedPolicies, MirroredList::InlinePolicies])
-            }
-            (Section::Drift, "aws_s3_bucket") => ("bucket", &[MirroredList::Versioning]),
-            _ => return OwnDrift::default(),
+        if change.section != Section::Drift {
+            return OwnDrift::default();
+        }
+        let Some((name_attribute, lists)) = MirroredList::of_parent(&change.r#type) else {
+            return OwnDrift::default();
         };
         let [old, new] = [&documents.old, &documents.new].map(|side| Cursor::root(side));
-        let Some(name) = new.get(name_attribute).and_then(known_text) else { return OwnDrift::default() };
+        let Some(name) = new.text_of(name_attribute) else { return OwnDrift::default() };
 
         let mut own = OwnDrift::default();
         for list in lists {
@@ -94,6 +74,11 @@ impl ReviewedPlan {
 
     fn has_setter(&self, drift: ChangeId, name: &str, list: MirroredList, element: Cursor) -> bool {
         let Some(content) = list.content(element) else { return false };
+        let key = element_key(list, name, content);
+        if key.iter().any(|text| is_placeholder(text)) {
+            return false;
+        }
+
         let parent = &self.changes()[drift];
         // With several provider configurations, the same name may exist in another account, so also require a reference.
         let is_of_parent = |id: &ChangeId| {
@@ -106,7 +91,6 @@ impl ReviewedPlan {
         };
 
         let setters = self.analyses.setters.get_or_init(|| self.find_setters());
-        let key = [list.attribute().to_owned(), name.to_owned(), content];
         setters.get(&key).is_some_and(|setters| setters.iter().any(is_of_parent))
     }
 
@@ -114,10 +98,7 @@ impl ReviewedPlan {
     fn find_setters(&self) -> Setters {
         let mut setters = Setters::new();
         for (id, change) in with_ids(self.changes()) {
-            let Some((_, parents, list)) = SETTER_TYPES.iter().find(|(name, ..)| *name == change.r#type)
-            else {
-                continue;
-            };
+            let Some((parents, list)) = MirroredList::of_setter(&change.r#type) else { continue };
             let is_unchanged = change.section == Section::Planned && self.happens(id) == Action::NoOp;
             if !is_unchanged || self.drift_of(change).is_some() {
                 continue;
@@ -125,12 +106,9 @@ impl ReviewedPlan {
 
             let Some(documents) = self.documents(id) else { continue };
             let values = Cursor::root(&documents.old);
-            for parent in known_texts(values, parents) {
+            for parent in values.text_of(parents).into_iter().chain(values.texts(parents)) {
                 for content in list.contents_set_by(values) {
-                    setters
-                        .entry([list.attribute().to_owned(), parent.clone(), content])
-                        .or_default()
-                        .push(id);
+                    setters.entry(element_key(list, &parent, content)).or_default().push(id);
                 }
             }
         }
@@ -138,61 +116,7 @@ impl ReviewedPlan {
     }
 }
 
-impl MirroredList {
-    fn attribute(self) -> &'static str {
-        match self {
-            Self::ManagedPolicies => "managed_policy_arns",
-            Self::InlinePolicies => "inline_policy",
-            Self::Versioning => "versioning",
-        }
-    }
-
-    /// A text that is equal only for equal elements. `None` if a part is not known.
-    fn content(self, element: Cursor) -> Option<String> {
-        let text = |name| element.get(name).and_then(known_text);
-        match self {
-            Self::ManagedPolicies => known_text(element),
-            Self::InlinePolicies => Some([text("name")?, text("policy")?].join(" ")),
-            Self::Versioning => Some(versioning_content(VERSIONING_FLAGS.map(|flag| element.flag(flag)))),
-        }
-    }
-
-    /// The content of each element that a resource with these values sets.
-    fn contents_set_by(self, values: Cursor) -> Vec<String> {
-        let versioning = |block: Cursor| {
-            let is_enabled = |name| block.text_of(name).is_some_and(|status| status == "Enabled");
-            versioning_content(["status", "mfa_delete"].map(is_enabled))
-        };
-        match self {
-            Self::ManagedPolicies => {
-                [known_texts(values, "policy_arn"), known_texts(values, "policy_arns")].concat()
-            }
-            Self::InlinePolicies => self.content(values).into_iter().collect(),
-            Self::Versioning => values.elements_of("versioning_configuration").map(versioning).collect(),
-        }
-    }
-
-    /// Whether `new` continues the element `old`, and turns off none of its protections.
-    fn keeps(self, old: Cursor, new: Cursor) -> bool {
-        match self {
-            Self::ManagedPolicies => old.json() == new.json(),
-            Self::InlinePolicies => old.text_of("name") == new.text_of("name"),
-            Self::Versioning => VERSIONING_FLAGS.iter().all(|flag| new.flag(flag) || !old.flag(flag)),
-        }
-    }
-}
-
-const VERSIONING_FLAGS: [&str; 2] = ["enabled", "mfa_delete"];
-
-fn versioning_content([is_enabled, has_mfa_delete]: [bool; 2]) -> String {
-    format!("{is_enabled} {has_mfa_delete}")
-}
-
-fn known_text(value: Cursor) -> Option<String> {
-    value.text().filter(|text| !is_placeholder(text))
-}
-
-/// The strings of an attribute that holds one, or a list of them.
-fn known_texts(values: Cursor, name: &str) -> Vec<String> {
-    values.get(name).into_iter().chain(values.elements_of(name)).filter_map(known_text).collect()
+fn element_key(list: MirroredList, parent: &str, mut content: Vec<String>) -> Vec<String> {
+    content.extend([list.attribute().to_owned(), parent.to_owned()]);
+    content
 }

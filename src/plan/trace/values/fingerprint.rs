@@ -2,6 +2,7 @@
 
 use crate::plan::trace::ReviewedPlan;
 use crate::plan::trace::id::ChangeId;
+use crate::providers::IDENTIFIERS;
 use crate::resource::{is_placeholder, limits};
 use json_diff::asset_hash::sha256;
 use json_diff::json::{Document, NodeId};
@@ -10,9 +11,6 @@ use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
 use resource_diff::syntax::cursor::Cursor;
 use std::rc::Rc;
-
-/// An ID comes last, because it can be a name that two accounts share. Allow files store these digests, so keep every name.
-const IDENTIFIERS: [&str; 4] = ["arn", "self_link", "selfLink", "id"];
 
 const HEX_DIGITS: usize = 12;
 

@@ -31,10 +31,10 @@ const SECONDS_PER_DAY: u64 = 86_400;
 const MAX_DEPTH: usize = 200;
 
 /// The old and the new value.
-type Sides<'d> = [Option<Cursor<'d>>; 2];
+type OptionalSides<'d> = [Option<Cursor<'d>>; 2];
 
 /// The path of a storage key that a difference edits, and for which no rule of the user has a cost.
-pub fn edited_storage_key(path: &Path, sides: Sides, rules: &Rules) -> Option<Path> {
+pub fn edited_storage_key(path: &Path, sides: OptionalSides, rules: &Rules) -> Option<Path> {
     let sides @ [old, new] = sides.map(|side| side.filter(|value| value.kind() != NodeKind::Null));
     let is_unchanged = old.map(Cursor::json) == new.map(Cursor::json) && !old.is_some_and(Cursor::is_opaque);
     if is_unchanged {
@@ -56,13 +56,13 @@ pub fn edited_storage_key(path: &Path, sides: Sides, rules: &Rules) -> Option<Pa
 }
 
 /// Also looks into a string that holds a document, such as the Helm values of an Argo CD application.
-fn edited_inside(path: &Path, sides: Sides, rules: &Rules) -> Option<Path> {
+fn edited_inside(path: &Path, sides: OptionalSides, rules: &Rules) -> Option<Path> {
     if path.0.len() >= MAX_DEPTH {
         return None;
     }
     let decoded = sides.map(|side| Some(document_in(&side?.str()?)?.0));
 
-    let mut children: BTreeMap<Step, Sides> = BTreeMap::new();
+    let mut children: BTreeMap<Step, OptionalSides> = BTreeMap::new();
     for (side, (value, decoded)) in sides.into_iter().zip(&decoded).enumerate() {
         let Some(value) = decoded.as_ref().map(Cursor::root).or(value) else { continue };
         let members = value.members().map(|(key, member)| (Step::Key(key), member));
@@ -93,7 +93,7 @@ fn has_own_rule(path: &Path, rules: &Rules) -> bool {
 }
 
 /// Whether a size or a duration does not decrease. An old zero often means that there is no limit.
-fn only_grows(path: &Path, sides: Sides) -> bool {
+fn only_grows(path: &Path, sides: OptionalSides) -> bool {
     let [Some(old), Some(new)] = sides.map(|side| side?.written()) else { return false };
     let grows = |read: fn(&str) -> Option<Decimal>| {
         read(&old).zip(read(&new)).is_some_and(|(old, new)| old > Decimal::default() && new >= old)
