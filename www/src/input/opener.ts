@@ -9,6 +9,7 @@ import type { Context } from "../ui/context.js";
 import { INPUT_NAME } from "../ui/diagnostics.js";
 import { oldThenNew, sideNamed } from "./file-names.js";
 import {
+  differsOnlyInPunctuation,
   isComplete,
   isDocument,
   isFurtherDocument,
@@ -59,9 +60,10 @@ export class Opener {
       (isDocument(field.value) && isComplete(field.value) && isDocument(text));
     // If the field starts with `---` too, each is a whole output of one tool, such as Helm.
     const extendsStream = isFurtherDocument(field, text) && !field.value.startsWith("---");
-    // After a document with an error, the next text repairs it: it completes it, or takes its place.
+    // After a document with an error, the next text may be its rest, or its corrected copy.
     const hasError = analysis.errorIn(side) !== undefined;
     const completesField = hasError && isInsertion(field, text);
+    const correctsField = hasError && differsOnlyInPunctuation(field.value, text);
     const isSecond =
       areBothWhole &&
       !extendsStream &&
@@ -70,7 +72,7 @@ export class Opener {
       isEmpty(host[side === "old" ? "new" : "old"]);
     this.#lastPaste = text.replaceAll("\r\n", "\n");
     if (isSecond || text.length > FIELD_LIMIT) {
-      this.open(text, isSecond && !hasError ? undefined : side);
+      this.open(text, isSecond && !correctsField ? undefined : side);
       return true;
     }
     if (isInsertion(field, text)) return false;

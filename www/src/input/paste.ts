@@ -81,6 +81,12 @@ export function replacesField(field: TextField, text: string): boolean {
   return areBothComplete && !isInsertion(field, text) && !isAtValue(field) && !isFurtherDocument(field, text);
 }
 
+/** Whether two texts differ only in whitespace, separators and brackets. */
+export function differsOnlyInPunctuation(one: string, other: string): boolean {
+  const content = (text: string) => text.replace(/[\s,:{}[\]]/g, "");
+  return content(one) === content(other);
+}
+
 export const isMinified = (text: string): boolean => /^[[{].{80,}$/.test(text.trim()) && isJson(text);
 
 /** Indents valid JSON. Only whitespace changes, because `JSON.parse` would round numbers. */
