@@ -303,10 +303,10 @@ test("without a mouse", async () => {
   await menu.press("Enter");
   await keyboard.press("Tab");
   await keyboard.press("Enter");
-  await shown.page.locator("#tab-typescript:focus").waitFor();
+  await shown.page.locator("#tab-package:focus").waitFor();
   for (const [key, id] of [
-    ["ArrowRight", "tab-python"],
-    ["ArrowLeft", "tab-typescript"],
+    ["ArrowRight", "tab-typescript"],
+    ["ArrowLeft", "tab-package"],
     ["ArrowLeft", "tab-report"],
   ] as const) {
     await keyboard.press(key);

@@ -413,8 +413,9 @@ describe("Normalize", () => {
 });
 
 test.each([
-  ["typescript", "partitions: asInteger"],
-  ["python", '"partitions": integer'],
+  ["typescript", "partitions: { form: asInteger }"],
+  ["python", '"partitions": {"form": as_integer}'],
+  ["package", 'partitions: "integer"'],
   ["rules", '"partitions": "integer"'],
 ])("the %s export includes only suggestions that have evidence", async (kind, expected) => {
   await shown.compare(OLD, NEW);

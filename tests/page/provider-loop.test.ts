@@ -23,7 +23,8 @@ const input = (name: string) =>
 const [STATE, INPUTS] = [input("state"), input("inputs")];
 
 const button = (name: string) => page.getByRole("button", { name, exact: true });
-const answers = () => page.locator(".mutability option:checked").allTextContents();
+const menusOfNew = page.locator("tbody:not(.only-in-old) select.mutability");
+const answers = () => menusOfNew.locator("option:checked").allTextContents();
 
 async function pasteOver(side: "old" | "new", document: object) {
   await shown.field(side).press("ControlOrMeta+a");
@@ -35,7 +36,7 @@ async function pastePair(old: object, now: object) {
   await pasteOver("new", now);
   const countControls = async () => {
     await shown.showOtherKeys();
-    return page.locator("select.mutability").count();
+    return menusOfNew.count();
   };
   await expect.poll(countControls).toBe(Object.keys(now).length);
 }
