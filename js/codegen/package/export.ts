@@ -1,6 +1,6 @@
 // Generates the page's module for `whyreplace/diff`, and runs its call on the two documents that it comes from.
 
-import { inputsOf, redacted } from "../../bridge/source.js";
+import { redacted } from "../../bridge/source.js";
 import { type StrictDecision, type StrictResult, strictDiff } from "../../bridge/strict-diff.js";
 import { isUnaligned } from "../../model/conclusion.js";
 import type { Comparison } from "../../model/report.js";
@@ -9,7 +9,7 @@ import { documentsOf } from "../sample.js";
 import { type Unwrapped, unwrappedInputs } from "../wrappers.js";
 import { packageRules } from "./rules.js";
 import { type PackageModule, packageSource } from "./source.js";
-import { BESIDE, mayLoseInputs } from "./wrapper.js";
+import { BESIDE } from "./wrapper.js";
 
 /** What the page shows for the documents. */
 export interface ShownVerdict {
@@ -45,7 +45,7 @@ export function packageExport(
   const { wrappers, differing } = material;
   const sides = unwrappedInputs(comparison, wrappers);
   const rules = packageRules(material.rules, sides);
-  if (mayLoseInputs(inputsOf(comparison)[1], wrappers.inputs)) rules.set(BESIDE, ["mutable", "write-only"]);
+  if (wrappers.inputs.length > 0) rules.set(BESIDE, ["mutable", "write-only"]);
 
   const isOldResponse = isResponse(material, shown);
   const decision = decide(rules, sides, isOldResponse);

@@ -4,7 +4,7 @@ import type { StrictResult } from "../../bridge/strict-diff.js";
 import { type Syntax, TYPESCRIPT, typescriptText, valueIn } from "../../text/literals.js";
 import { withNamedCharacters } from "../../text/strings.js";
 import type { Wrappers } from "../wrappers.js";
-import { BESIDE, unwrapCode, wrapped } from "./wrapper.js";
+import { unwrapCode, wrapped } from "./wrapper.js";
 
 /** A call with documents that have no secrets, and its result. */
 export interface PackageTest {
@@ -38,7 +38,7 @@ export function packageSource({ rules, wrappers, warning, test }: PackageModule)
     warning && `// ${withNamedCharacters(warning)}`,
     'import { diff } from "whyreplace/diff";',
     rulesCode(rules),
-    inputs.length > 0 && unwrapCode("unwrapInputs", "Inputs", inputs, rules.has(BESIDE)),
+    inputs.length > 0 && unwrapCode("unwrapInputs", "Inputs", inputs, true),
     response.length > 0 && unwrapCode("unwrap", "ApiResponse", response),
     decideCode(wrappers),
     test && testCode(test, wrappers),

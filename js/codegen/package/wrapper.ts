@@ -8,17 +8,8 @@ import { isKey, type PatternStep } from "../pattern.js";
 /** The keys and indexes that lead to the resource. */
 type Wrapper = readonly PatternStep[];
 
-/** The key that holds a copy of everything beside the resource, if merging could lose some of that. */
+/** The key that holds the inputs which merging could lose: other elements, and keys that the resource has too. */
 export const BESIDE = "_beside";
-
-/** Whether merging can lose an input: another element, or a key that the resource has too. */
-export function mayLoseInputs(inputs: object, [step, ...inner]: Wrapper): boolean {
-  if (step === undefined) return false;
-  if (!isKey(step) || inner.length > 0) return true;
-
-  const { [step.slice(1)]: resource = {}, ...rest } = inputs as Record<string, object>;
-  return Object.keys(rest).some((key) => Object.hasOwn(resource, key));
-}
 
 export function wrapped(resource: object, [step, ...inner]: Wrapper): object {
   if (step === undefined) return resource;
@@ -32,7 +23,10 @@ export function wrapped(resource: object, [step, ...inner]: Wrapper): object {
 /** Declares the type of a wrapped document, and the function that unwraps it. */
 export function unwrapCode(name: string, type: string, wrapper: Wrapper, keepsCopy = false): string {
   const restAt = (depth: number) => `...rest${depth || ""}`;
-  const copy = `${BESIDE}: [${wrapper.map((_, depth) => restAt(depth).slice("...".length)).join(", ")}]`;
+  const isOneKey = wrapper.length === 1 && isKey(wrapper[0]);
+  const copy = isOneKey
+    ? "Object.entries(rest).filter(([key]) => Object.keys({ ...resource }).includes(key))"
+    : `[${wrapper.map((_, depth) => restAt(depth).slice("...".length)).join(", ")}]`;
   const spreads = wrapper.flatMap((step, depth) => (isKey(step) ? restAt(depth) : []));
 
   let [shape, pattern] = ["object", "resource"];
@@ -46,6 +40,8 @@ export function unwrapCode(name: string, type: string, wrapper: Wrapper, keepsCo
     }
   }
 
-  const body = `({ ${[...spreads, "...resource", ...(keepsCopy ? [copy] : [])].join(", ")} })`;
+  const merged = [...spreads, "...resource"].join(", ");
+  const note = "// Merging must not hide an edit beside the resource.";
+  const body = keepsCopy ? `({\n  ${merged},\n  ${note}\n  ${BESIDE}: ${copy},\n})` : `({ ${merged} })`;
   return `type ${type} = ${shape};\nconst ${name} = (${pattern}: ${type}) => ${body};`;
 }

@@ -122,6 +122,7 @@ describe.each<[string, (resource: object) => object]>([
 test("unwrapping hides no edit of another element, or of a key that the resource has too", async () => {
   const host = { name: "a", zone: "z", size: 1, site: 1 };
   for (const [last, now] of [
+    [{ host }, { size: 2, host }],
     [
       { site: 1, host },
       { site: 2, host },
