@@ -33,7 +33,7 @@ test.each([
   ["recreate", true, "replace"],
 ])("%s with state_only: %j is a %s", (action, isStateOnly, expected) => {
   const [job] = review(planOf(4, { action, state_only: isStateOnly })).resources;
-  expect(job.happens?.action).toBe(expected);
+  expect(job?.happens?.action).toBe(expected);
 });
 
 test.each([
@@ -42,6 +42,6 @@ test.each([
 ])("a redacted secret in %s is not equal to another", (action, old) => {
   const changes = { value: { action, old, new: "[redacted]", remote: "[redacted]" } };
   const [job] = review(planOf(4, { action, changes })).resources;
-  expect(job.rows).toMatchObject([{ path: "value", class: "masked" }]);
-  expect(["yes", "unknown"]).toContain(job.reallyChanges);
+  expect(job?.rows).toMatchObject([{ path: "value", class: "masked" }]);
+  expect(["yes", "unknown"]).toContain(job?.reallyChanges);
 });

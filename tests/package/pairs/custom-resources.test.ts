@@ -68,8 +68,8 @@ test.each<[object, string]>([
   [{ "spec.size": "immutable" }, "undecided"],
   [{}, "undecided"],
 ])("under the rules %j, a loss of persistence is %s", (rules, result) => {
-  const [old, now] = [true, false].map((enabled) => ({ size: 1, values: { persistence: { enabled } } }));
-  const report = edit(old, now, { rules: JSON.stringify({ Cluster: rules }) });
+  const spec = (enabled: boolean) => ({ size: 1, values: { persistence: { enabled } } });
+  const report = edit(spec(true), spec(false), { rules: JSON.stringify({ Cluster: rules }) });
 
   expect(resultOf(report, "stateful")).toBe(result);
 });

@@ -13,7 +13,10 @@ const unchanged = (address: string, values: object): Planned => ({
 /** A plan in which one unchanged parent has drifted. */
 function drifted(address: string, before: object, after: object, others: Planned[], configuration?: object) {
   const names = address.startsWith("aws_s3") ? { bucket: "app" } : { name: "app" };
-  const [old, now] = [before, after].map((values) => ({ ...names, ...values }));
+  const [old, now] = [
+    { ...names, ...before },
+    { ...names, ...after },
+  ];
   const resources = [updated("t.other", '{"size": 1}', '{"size": 2}'), unchanged(address, now), ...others];
   return planOf(resources, {
     drift: [updated(address, JSON.stringify(old), JSON.stringify(now))],
@@ -21,14 +24,13 @@ function drifted(address: string, before: object, after: object, others: Planned
   });
 }
 
-const driftOf = (plan: string, verbose = false) => planView(review(plan), { verbose }).sections[0].drift;
+const driftOf = (plan: string, verbose = false) => planView(review(plan), { verbose }).sections[0]?.drift;
 const listed = (plan: string, verbose = false) =>
-  driftOf(plan, verbose).items.flatMap(({ attributes }) => attributes.map(({ path }) => path));
+  driftOf(plan, verbose)?.items.flatMap(({ attributes }) => attributes.map(({ path }) => path));
 
 describe("managed policies", () => {
-  const [READ, ADMIN] = ["ReadOnlyAccess", "AdministratorAccess"].map(
-    (name) => `arn:aws:iam::aws:policy/${name}`,
-  );
+  const READ = "arn:aws:iam::aws:policy/ReadOnlyAccess";
+  const ADMIN = "arn:aws:iam::aws:policy/AdministratorAccess";
   const attachment = unchanged("aws_iam_role_policy_attachment.read", { role: "app", policy_arn: READ });
   const role = (before: unknown, after: string[], others = [attachment], configuration?: object) =>
     drifted(
@@ -54,18 +56,18 @@ describe("managed policies", () => {
   test("verbose output and the report list it", () => {
     const plan = role([], [READ]);
     expect(listed(plan, true)).toEqual(["managed_policy_arns[0]"]);
-    expect(review(plan).drift[0].rows).toMatchObject([{ new: { text: `"${READ}"` }, mark: "own-drift" }]);
+    expect(review(plan).drift[0]?.rows).toMatchObject([{ new: { text: `"${READ}"` }, mark: "own-drift" }]);
   });
 
   test("one that was attached by hand is listed beside the count", () => {
-    expect(driftOf(role([], [READ, ADMIN])).items).toMatchObject([
+    expect(driftOf(role([], [READ, ADMIN]))?.items).toMatchObject([
       { attributes: [{ path: "managed_policy_arns[1]" }], folded: [{ reason: "own-drift", count: 1 }] },
     ]);
   });
 
   test("a removed one is listed", () => {
     expect(listed(role([ADMIN, READ], [READ]))).toEqual(["managed_policy_arns[0]"]);
-    expect(JSON.stringify(driftOf(role([ADMIN], [READ])).items)).toContain("AdministratorAccess");
+    expect(JSON.stringify(driftOf(role([ADMIN], [READ]))?.items)).toContain("AdministratorAccess");
   });
 
   test("masked values are not equal", () => {
@@ -106,7 +108,7 @@ describe("inline policies", () => {
     ["added in place of another", [policy("logs", "logs:PutLogEvents")], [own], 1],
   ])("%s", (_, before, after, count) => {
     const plan = drifted("aws_iam_role.app", { inline_policy: before }, { inline_policy: after }, [setter]);
-    expect(driftOf(plan).items).toHaveLength(count);
+    expect(driftOf(plan)?.items).toHaveLength(count);
   });
 });
 
@@ -141,8 +143,8 @@ describe("versioning", () => {
   });
 
   test("other drift that is no security setting stays counted", () => {
-    const [before, after] = [false, true].map((isOn) => ({ ...state(isOn), tags: { team: `${isOn}` } }));
-    expect(driftOf(drifted("aws_s3_bucket.app", before, after, [setter("Enabled")]))).toEqual({
+    const bucket = (isOn: boolean) => ({ ...state(isOn), tags: { team: `${isOn}` } });
+    expect(driftOf(drifted("aws_s3_bucket.app", bucket(false), bucket(true), [setter("Enabled")]))).toEqual({
       items: [],
       omitted: 1,
     });

@@ -44,13 +44,13 @@ test.each([
 });
 
 test.each(["license.key", "set.license.key", "license"])("the path %s hides only that Helm value", (path) => {
-  const [before, after] = ["1", "2"].map((mark) => ({
+  const release = (mark: string) => ({
     set: [
       { name: "mode", value: `r${mark}` },
       { name: "license.key", value: `q${mark}` },
     ],
-  }));
-  const report = planned("a.b", before, after, hiding("*", path));
+  });
+  const report = planned("a.b", release("1"), release("2"), hiding("*", path));
 
   expect(isHidden(report)).toBe(true);
   expect(toText(report)).toContain('"r2"');
