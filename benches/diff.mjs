@@ -6,12 +6,15 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { printRow } from "./measure.mjs";
 import { cpuTime, minimums } from "./paired.mjs";
+import { apiPairs, HAS_RECORDINGS } from "./recorded.mjs";
 import { makeRules, makeStack } from "./stack.mjs";
 
 /** @typedef {import("./stack.mjs").StackResource} StackResource */
 /** @typedef {(resource: StackResource) => boolean} HasChanges */
 
 const EFFORT = { rounds: 9, seconds: 2 };
+
+const RECORDED_ROW = "diff, recorded API pairs";
 
 const ENTRIES = {
   diff: new URL("../dist/package/diff.js", import.meta.url).href,
@@ -48,6 +51,27 @@ export async function benchmarkDiff(wanted) {
     const verdicts = Object.entries(goals).map(([entry, goal]) => verdictOn(times, entry, goal));
     printRow(name, ...times.map((time) => time.toFixed(0)), verdicts.join("; "));
   }
+
+  if (HAS_RECORDINGS && RECORDED_ROW.includes(wanted)) {
+    printRow("\nleast CPU time of a call, µs", "diff", "fast-json-patch");
+    printRow(RECORDED_ROW, ...(await recordedCalls()).map((time) => time.toFixed(1)));
+  }
+}
+
+/** @returns {Promise<number[]>} Microseconds for one call of `diff`, and of the fastest library on these pairs. */
+async function recordedCalls() {
+  const { diff } = await import(ENTRIES.diff);
+  const { default: patch } = await import(import.meta.resolve("fast-json-patch"));
+  const pairs = apiPairs().map((texts) => texts.map((text) => JSON.parse(text)));
+  const options = { rules: { "*": { "*": "immutable" } }, oldIs: "inputs" };
+
+  /** @type {((pair: object[]) => unknown)[]} */
+  const engines = [([old, now]) => diff(old, now, options), ([old, now]) => patch.compare(old, now)];
+  const times = minimums(
+    engines.map((engine) => () => cpuTime(() => pairs.map(engine))),
+    EFFORT,
+  );
+  return times.map((time) => (time * 1000) / pairs.length);
 }
 
 /**
