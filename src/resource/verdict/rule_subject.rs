@@ -71,9 +71,7 @@ impl RuleSubject {
             // The documents may be of any of the types.
             (Self::Unstated, None) => hiding_rules(set, &Vec::from_iter(names(set))),
             (Self::Manifest { own, .. }, Some(only)) if names_of(set, None, own).is_empty() => {
-                let mut forcing = listed_rules(set, unused);
-                forcing.retain(|rule| rule.is_users_cost_from(Cost::LOWEST_FORCING));
-                [hiding_rules(set, &[only]), forcing].concat()
+                [hiding_rules(set, &[only]), forcing_rules(set, unused)].concat()
             }
             // The whole input decides nothing. It hides what its objects hide, and finds the paths that match in none.
             (Self::Manifests(all), only) => {
@@ -107,6 +105,22 @@ fn only_type(set: &RuleTable) -> Option<&str> {
 
 fn listed_rules(set: &RuleTable, names: &[&str]) -> Vec<Rc<Rule>> {
     Rules::new(names.iter().flat_map(|name| set.named(name))).0.rules().to_vec()
+}
+
+/// The rules under some names that force replacement, and the normalizers that their paths lead through, such as `yaml`.
+fn forcing_rules(set: &RuleTable, names: &[&str]) -> Vec<Rc<Rule>> {
+    let mut others = listed_rules(set, names);
+    let mut forcing = others.clone();
+    forcing.retain(|rule| rule.is_users_cost_from(Cost::LOWEST_FORCING));
+
+    others.retain(|rule| {
+        let is_on_the_way = forcing.iter().any(|inner| inner.pattern.0.starts_with(&rule.pattern.0));
+        is_on_the_way
+            && rule.words.iter().any(Term::exposes_paths)
+            && !rule.is_users_cost_from(Cost::LOWEST_FORCING)
+    });
+    forcing.extend(others.iter().map(|rule| rule.keeping(&|term| term.word.equality().is_some())));
+    forcing
 }
 
 /// Rules that hide the same values as those under some names, and change no comparison.
