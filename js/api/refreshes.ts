@@ -73,10 +73,14 @@ export const refreshOtherObjects = (refreshes: Refreshes): boolean =>
     return objects.some((object) => fingerprintsAt(refreshes, object)[1].some((each) => !known.has(each)));
   });
 
-/** Whether only the new log has an object at this address. */
+/** Whether only the new log has an object at this address, and `terraform state mv` cannot have put it there. */
 export function isNewlyRefreshed(refreshes: Refreshes, place: StateAddress): boolean {
   const [before, after] = fingerprintsAt(refreshes, place);
-  return before.length === 0 && after.length > 0;
+  if (before.length > 0 || after.length === 0) return false;
+
+  const mayHaveMoved = (object: RefreshedObject) =>
+    after.includes(object.fingerprint) && fingerprintsAt(refreshes, object)[1].length === 0;
+  return !refreshes.old.values().some((objects) => objects.some(mayHaveMoved));
 }
 
 /** Whether the new log has the object of a resource in the old plan. `address` is its address in state. */

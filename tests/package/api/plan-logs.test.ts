@@ -34,6 +34,13 @@ test.each<[name: string, old: string, now: string, obstacle: Obstacle | null, fa
   ["another project", LOG, refresh("t.other", "db-1") + NO_CHANGES, "other-stack", "open"],
   ["an applied deletion", DB + QUEUE + plan(0, 0, 1, DELETED), QUEUE + NO_CHANGES, null, "open"],
   ["a move", LOG, refresh("t.orders", "db-1") + QUEUE + plan(0, 0, 0, MOVED), null, "gone"],
+  [
+    "a move in the state, which a replacement under the same name resembles",
+    DB + QUEUE + plan(1, 0, 1, DELETED, created("t.orders")),
+    refresh("t.orders", "db-1") + QUEUE + NO_CHANGES,
+    null,
+    "open",
+  ],
   ["a removed block", LOG, QUEUE + plan(0, 0, 0, FORGOTTEN), null, "gone"],
   ["no such lines in the new log", LOG, NO_CHANGES, null, "gone"],
   ["no such lines in the old log", REPLACEMENT, QUEUE + NO_CHANGES, null, "gone"],
