@@ -11,7 +11,7 @@ import { packageRules } from "./rules.js";
 import { type PackageModule, packageSource } from "./source.js";
 import { BESIDE } from "./wrapper.js";
 
-/** What the page shows for the documents. */
+/** The verdict that the page displays for the documents. */
 export interface ShownVerdict {
   action: string | undefined;
   /** Whether it asks who sets the keys that only Old has, or has been told. */

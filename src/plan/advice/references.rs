@@ -1,4 +1,4 @@
-//! What a fix for a changed type says about where the value may come from.
+//! Lists the possible sources of a retyped value, for its fix.
 //!
 //! In `{ port = local.port, proto = "tcp" }`, the plan does not show which member the reference supplies. So
 //! `local.port` is no cause, and the fix only lists it.

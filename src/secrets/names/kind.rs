@@ -1,4 +1,4 @@
-//! What a name implies for its value.
+//! The kinds of secret that a name can suggest.
 
 /// The kinds go from the weakest to the strongest, so that `max` chooses between two names for one value. Any other
 /// question has a predicate.

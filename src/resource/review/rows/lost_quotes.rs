@@ -42,7 +42,7 @@ pub fn note_lost_quotes(row: &mut DiffRow) {
     ));
 }
 
-/// What missing quotes would have done to a row's value.
+/// Describes the conversion of a row's value, if missing quotes would explain it.
 fn effect_on(DiffRow { old, new, .. }: &DiffRow) -> Option<&'static str> {
     let new = unredacted_json(new.as_ref()?)?;
     let old_json = old.as_ref().map_or(Some(""), unredacted_json)?;
@@ -82,7 +82,7 @@ fn effect_between(old: &str, new: &str) -> Option<&'static str> {
     }
 }
 
-/// What remains without the words that both texts start and end with, such as the tags of two images.
+/// Strips the words that both texts start and end with. For two images, that leaves their tags.
 fn changed_word<'t>(old: &'t str, new: &'t str) -> Option<(&'t str, &'t str)> {
     let is_equal = |(one, other): &(u8, u8)| one == other;
 
