@@ -34,6 +34,7 @@ mod tool_messages;
 mod unnamed;
 mod word_set;
 
+pub use addresses::REDACTED;
 pub use credentials::{
     CredentialSearch, SecretEvidence, SecretList, credentials, credentials_in, decoded, first_word,
     generated_words, is_distinctive, looks_generated,

@@ -12,14 +12,13 @@
 //! Invariant: the note describes the values, so it is derived only from text that the row shows whole.
 
 use crate::schema::{Classification, DiffRow, ReallyChanges, ShownValue, ValueType};
+use crate::secrets::REDACTED;
 use json_diff::json::is_number;
 use json_diff::pulumi_value::same_number;
 use resource_diff::mismatch::is_lossless_number;
 
 /// A shorter number is more likely edited, as in `web-01` and `web-1`.
 const MIN_LENGTH: usize = 3;
-
-const REDACTED: &str = "(secret)";
 
 /// How a template shows a scalar whose value depends on the YAML parser.
 const UNQUOTED_CALL: &str = "${Unquoted('";
