@@ -22,6 +22,7 @@ def wrapped_in(paths: Props) -> Props:
         return [unwrapped(props, inputs) | shadowed(props, inputs) for props in (old, news)]
 
     return {
+        "key": inputs[0] if inputs else None,
         "inputs": lambda props: opened(props, inputs),
         "response": lambda props: opened(props, response),
         "restored": lambda given, state: wrapped_like(given, inputs, state) if inputs else state,

@@ -85,6 +85,8 @@ export type Resource = Rule & {
 
 /** How a resource leaves the object around it, and how its state goes back. */
 export type Wrapper = Record<"inputs" | "response", (props: object) => Props> & {
+  /** The inputs' outer key. The package does not unwrap, so it names that for any key inside. */
+  key: Key | undefined;
   sides: (old: Props, news: object, isNamed: boolean) => [Props, Props];
   restored: (inputs: object, state: Props) => Props;
 };

@@ -11,6 +11,7 @@ export function wrappedIn({ inputs, response, merged }: WrapperPaths): Wrapper {
   const open = (props: object, path?: Key[], other?: object) =>
     path ? unwrapped(props, path, merged ? props : other) : (props as Props);
   return {
+    key: inputs?.[0],
     inputs: (props) => open(props, inputs),
     response: (props) => open(props, response),
     restored: (given, state) => (inputs ? wrappedLike(given, inputs, state) : state),
