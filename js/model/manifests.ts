@@ -21,6 +21,14 @@ export function storageKeys({ reasons }: Conclusion): string[] {
   return [...new Set(edits.map(({ detail }) => detail))];
 }
 
+/** The patterns of the keys that only Old has, if they account for all of `storageKeys`. Otherwise empty. */
+export function openStorageKeys(conclusion: Conclusion): string[] {
+  const edited = pathsWith(conclusion, "storage-key");
+  const keys = (conclusion.open?.keys ?? []).filter(({ paths }) => paths.some((path) => edited.has(path)));
+  const open = new Set(keys.flatMap(({ paths }) => paths));
+  return edited.isSubsetOf(open) ? keys.map(({ pattern }) => pattern) : [];
+}
+
 /** Whether the old object of a stream was read from a cluster, and so always has keys that New omits. */
 export const hasLiveOld = (conclusion: Conclusion): boolean => hasReason(conclusion, "live-old");
 
