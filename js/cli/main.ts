@@ -4,7 +4,7 @@
 import { EXIT } from "./exit.js";
 import { main } from "./run.js";
 import { printMessages } from "./terminal.js";
-import { delayOptimization } from "./v8.js";
+import { tuneV8 } from "./v8.js";
 
 process.stdout.on("error", ({ code, message }: NodeJS.ErrnoException) => {
   // Ignore EPIPE, as in `whyreplace plan.json | head`.
@@ -14,5 +14,12 @@ process.stdout.on("error", ({ code, message }: NodeJS.ErrnoException) => {
 });
 // A closed standard error must not change the exit code.
 process.stderr.on("error", () => {});
-delayOptimization();
+
+// npm only warns about `engines`. An older Node would fail later, with a message that blames whyreplace.
+if (!Object.hasOwn(RegExp, "escape")) {
+  printMessages([`error: Node ${process.versions.node} is too old. Install Node 26.`]);
+  process.exit(EXIT.refused);
+}
+
+tuneV8();
 await main(process.argv.slice(2), process);

@@ -1,6 +1,6 @@
 // The CLI's outputs, options and gates.
 
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
@@ -727,5 +727,13 @@ describe("the help", () => {
     const home = join(archive.folder, "node_modules", "whyreplace", "package.json");
     const { version } = JSON.parse(readFileSync(home, "utf8")) as { version: string };
     expect(runProgram(["--version"])).toBe(`${version}\n`);
+  });
+});
+
+test("an old Node is named as the cause", () => {
+  const args = ["--import", "data:text/javascript,delete RegExp.escape", program, "--version"];
+  expect(spawnSync(process.execPath, args, { encoding: "utf8" })).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining("is too old"),
   });
 });
