@@ -237,6 +237,7 @@ describe("while the reader types,", () => {
     ["was never read", "", 'host.new = "size: 61"'],
     ["is older than an assigned one", "host.new", 'host.new = host.new; host.new = "size: 61"'],
     ["follows an empty one", "host.new", 'host.new = ""; host.new = "size: 61"'],
+    ["follows undefined", "host.new", 'host.new = undefined; host.new = "size: 61"'],
   ])("a value that %s is a new document", async (_, between, after) => {
     const { host, sides, type } = await startTyping();
     await type("1");

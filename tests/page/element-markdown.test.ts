@@ -77,7 +77,20 @@ const settingEarly = (properties: object) =>
   }).observe(document, { subtree: true, childList: true });`;
 
 test.each<{ name: string; attributes?: string; slots?: string; properties?: object; inputs: string[] }>([
-  { name: "document attribute", attributes: 'old="[3]" new="[4]"', inputs: ["[3]", "[4]", "{}"] },
+  { name: "document attribute", attributes: 'old="[3]" new="[4]"', inputs: ["[3]", "[4]", '{"a": {}}'] },
+  { name: "pair of properties", properties: { old: "[3]", new: "[4]" }, inputs: ["[3]", "[4]", '{"a": {}}'] },
+  {
+    name: "slot beside an attribute",
+    attributes: 'old="[3]"',
+    slots: '<p slot="new">[4]</p>',
+    inputs: ["[3]", "[4]", "{}"],
+  },
+  {
+    name: "slot beside a property",
+    properties: { old: "[3]" },
+    slots: '<p slot="new">[4]</p>',
+    inputs: ["[3]", "[4]", "{}"],
+  },
   {
     name: "document slot",
     slots: '<p slot="old">[3]</p><p slot="new">[4]</p>',

@@ -127,6 +127,7 @@ describe.each([
 
   test.each([
     [{ new: "size: 1" }, "The documents are identical"],
+    [{ old: "size: 3", new: "size: 4" }, "Replacement"],
     [{ rules: "" }, "1 changed value"],
     [{ rules: null, plan: null, report: null }, "Replacement"],
     [{ plan: JSON.stringify(LIST) }, "Plan: 1 to update"],

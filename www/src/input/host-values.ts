@@ -96,6 +96,11 @@ export class InputValues {
     return value;
   }
 
+  /** The values that the host has read count as new again, unless it may be assigning an `undefined` that it has read. */
+  forgetReads(name: InputName): void {
+    if (!this.#handedOut?.get(name)?.includes(undefined)) this.#handedOut?.delete(name);
+  }
+
   /** Stores the reader's value, which is already valid. */
   edit(name: InputName, value: unknown): void {
     this.#handedOut ??= new Map();

@@ -17,6 +17,7 @@ type Texts = Partial<Record<InputName, string>>;
 export interface Markup {
   /** The slots and attributes. */
   stated: Texts;
+  hasDocumentSlot: boolean;
   block: BlockInputs;
   hasUnreadBlock: boolean;
   precomputed: string | undefined;
@@ -35,6 +36,7 @@ export function readMarkup(host: Element): Markup {
   const block = Object.entries(inputs ?? {}).map(([name, text]) => [name, withoutIndentation(text)]);
   return {
     stated,
+    hasDocumentSlot: DOCUMENTS.some((name) => slotOf(host, name) !== null),
     block: Object.fromEntries(block),
     hasUnreadBlock: blocks.length > 0 && inputs === undefined,
     precomputed: slotText(host, "precomputed"),
@@ -42,18 +44,25 @@ export function readMarkup(host: Element): Markup {
 }
 
 /**
- * The texts that apply beneath a script's properties. The block gives nothing if it is another example: if the
- * host gives another kind of document, or the slots and attributes restate all of its documents.
+ * The texts for the inputs that have no property. The block gives nothing if it is another example: if the host
+ * gives another kind of document, or gives all of the block's documents and uses a slot for one.
+ * An attribute must count like a property, because React writes either, depending on when the element is defined.
  */
-export function textsOf({ stated, block }: Markup, properties?: ReadonlyMap<InputName, unknown>): Texts {
+export function textsOf(markup: Markup, properties?: ReadonlyMap<InputName, unknown>): Texts {
+  const { stated, hasDocumentSlot, block } = markup;
+  const isSet = (name: InputName) => properties?.has(name) || name in stated;
   const isGiven = (name: InputName) =>
     !isOmitted(properties?.has(name) ? properties.get(name) : stated[name]);
+
   const hasOtherKind = DOCUMENTS.some((name) => !(name in block) && isGiven(name));
-  const isRestated = DOCUMENTS.every((name) => !(name in block) || name in stated);
+  const isRestated = hasDocumentSlot && DOCUMENTS.filter((name) => name in block).every(isSet);
   return hasOtherKind || isRestated ? stated : { ...block, ...stated };
 }
 
+const slotOf = (host: Element, name: string): Element | null =>
+  host.querySelector(`:scope > [slot="${name}"]`);
+
 function slotText(host: Element, name: string): string | undefined {
-  const slot = host.querySelector(`:scope > [slot="${name}"]`);
+  const slot = slotOf(host, name);
   return slot === null ? undefined : withoutIndentation(slot.textContent ?? "");
 }
