@@ -44,7 +44,9 @@ export function packageExport(
   const material = materialOf(ruleSet, comparison);
   const { wrappers, differing } = material;
   const sides = unwrappedInputs(comparison, wrappers);
-  const rules = packageRules(material.rules, sides);
+  // Inputs do not show what the service returns.
+  const response = material.options.oldIs === "inputs" ? {} : sides.old;
+  const rules = packageRules(material.rules, { old: response, now: sides.now });
   if (wrappers.inputs.length > 0) rules.set(BESIDE, ["mutable", "write-only"]);
 
   const isOldResponse = isResponse(material, shown);
@@ -81,10 +83,8 @@ function decide(
 }
 
 /** Only an edit replaces, so the page's replacement for a response corresponds to `unrepaired`. */
-function agrees(decision: StrictDecision, shown: ShownVerdict): boolean {
-  if ("Err" in decision) return false;
-  return (decision.Ok.unrepaired.length > 0 ? "replace" : decision.Ok.action) === shown.action;
-}
+const asVerdict = ({ action, unrepaired }: StrictResult): string =>
+  unrepaired.length > 0 ? "replace" : action;
 
 function mismatchReason(
   decision: StrictDecision,
@@ -94,10 +94,11 @@ function mismatchReason(
 ): string | undefined {
   // If the keys do not match, the call can agree only by chance.
   if (hasConvertedKeys || isUnaligned(conclusion)) return OTHER_SHAPE;
-  if (agrees(decision, shown)) return undefined;
+  if ("Ok" in decision && asVerdict(decision.Ok) === shown.action) return undefined;
 
   if (conclusion.inferred ?? conclusion.candidates) return ASSUMED_TYPE;
   if ("Err" in decision) return `\`diff\` throws: ${decision.Err[1]}.`;
+  if (decision.Ok.unrepaired.length > 0) return "`diff` finds an immutable difference here, unlike the page.";
   return `\`diff\` gives ${decision.Ok.action} here, unlike the page.`;
 }
 

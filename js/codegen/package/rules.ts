@@ -27,6 +27,11 @@ function onePerPath(all: readonly WrittenRule[]): WrittenRule[] {
     const path = unwrappedPath(rule);
     const earlier = byPath.get(path)?.words ?? [];
     const families = earlier.map((word) => termsOf([word])[0]?.family);
+    // `diff` refuses a cost beside `ignore`. Only a rule below could still inherit it.
+    const isBelow = ({ steps }: WrittenRule) =>
+      steps.length > rule.steps.length && mayOverlap(steps, rule.steps);
+    if (termsOf(earlier).some(isOneOf("ignore")) && !all.some(isBelow)) families.push("cost");
+
     const added = rule.words.filter((word) => !families.includes(termsOf([word])[0]?.family));
     byPath.set(path, { path, steps: rule.steps, words: [...earlier, ...added] });
   }

@@ -23,11 +23,17 @@ export function wrapped(resource: object, [step, ...inner]: Wrapper): object {
 /** Declares the type of a wrapped document, and the function that unwraps it. */
 export function unwrapCode(name: string, type: string, wrapper: Wrapper, keepsCopy = false): string {
   const restAt = (depth: number) => `...rest${depth || ""}`;
-  const isOneKey = wrapper.length === 1 && isKey(wrapper[0]);
-  const copy = isOneKey
-    ? "Object.entries(rest).filter(([key]) => Object.keys({ ...resource }).includes(key))"
-    : `[${wrapper.map((_, depth) => restAt(depth).slice("...".length)).join(", ")}]`;
   const spreads = wrapper.flatMap((step, depth) => (isKey(step) ? restAt(depth) : []));
+
+  const lostAt = (step: PatternStep, depth: number) => {
+    const level = restAt(depth).slice("...".length);
+    const inner = [...spreads.slice(spreads.indexOf(restAt(depth)) + 1), "...resource"].join(", ");
+    return isKey(step)
+      ? `Object.entries(${level}).filter(([key]) => Object.keys({ ${inner} }).includes(key))`
+      : level;
+  };
+  const lost = wrapper.map(lostAt).join(", ");
+  const copy = wrapper.length === 1 ? lost : `[${lost}]`;
 
   let [shape, pattern] = ["object", "resource"];
   for (const [depth, step] of [...wrapper.entries()].reverse()) {
