@@ -239,3 +239,11 @@ test("the choice to leave out the suggestions outlasts a visit to another format
   for (const kind of ["markdown", "rules"]) await page.locator(`#tab-${kind}`).click();
   expect(await page.locator("#suggestions").isChecked()).toBe(false);
 });
+
+test("a key in a wrapper names the cost that it inherits", async () => {
+  const side = (a: number) => ({ config: { name: "a", net: { a }, size: a } });
+  const rules = { "*": { "config.net": "mutable", "config.name": "immutable" } };
+  const page = await playground("", { old: side(1), new: side(2), rules });
+  const chosen = page.getByLabel("Mutability: config.net.a").locator("option:checked");
+  expect(await chosen.textContent()).toBe("Mutable (inherited)");
+});
