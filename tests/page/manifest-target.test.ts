@@ -1,6 +1,7 @@
 // The type under which the page's menus write a rule for manifests.
 
 import { expect, test } from "vitest";
+import { manifestTypesOf } from "#package/model/manifest-types.js";
 import { withManifestType } from "../../www/src/engine/manifest-target.js";
 import { crane, horn, streams } from "../support/manifests.js";
 
@@ -11,7 +12,8 @@ test.each<[string, object, object, string]>([
   ["topic", { size: 1 }, { size: 2 }, ""],
 ])("with rules for %s, an edit of %j applies", (name, old, now, expected) => {
   const rules = JSON.stringify({ [name]: {} });
-  const target = withManifestType({ type: "", address: null }, rules, streams(old, now, { rules }));
+  const tokens = manifestTypesOf(streams(old, now, { rules }));
+  const target = withManifestType({ type: "", address: null }, rules, tokens);
 
   expect(target.type).toBe(expected);
 });

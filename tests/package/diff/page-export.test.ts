@@ -75,6 +75,26 @@ test("write-only goes only if the response has a value", async () => {
   expect(module.rules).toEqual({ "*": { pin: "write-only", key: "write-only" } });
 });
 
+test("write-only stays if Old has the last inputs", async () => {
+  const inputs = { name: "a", pin: "1" };
+  const { decide } = await exported(inputs, inputs, { pin: "write-only" }, { oldIs: "inputs" });
+  expect(decide(inputs, inputs, { name: "a" }).action).toBe("no-op");
+});
+
+test("the rules apply to a key beside two levels of a wrapper", async () => {
+  const resource = { name: "jobs", zone: "a", size: 1 };
+  const inputs = (note: string) => ({ data: { attributes: resource }, note });
+  const { decide } = await exported(resource, inputs("a"), { note: "ignore" });
+  expect(decide(inputs("a"), inputs("b")).action).toBe("no-op");
+});
+
+test("a type's ignore takes the place of a cost for all types", () => {
+  const rules = JSON.stringify({ "*": { a: "immutable" }, topic: { a: "ignore" } });
+  const comparison = compare({ a: "x" }, { a: "y" }, { rules, type: "topic" });
+  const { run } = packageExport(rules, comparison, { action: "no-op", hasQuestion: false });
+  expect(run.unlike).toBeUndefined();
+});
+
 test("the module sees a removal and drift that the rule file hides", async () => {
   const [live, inputs] = [
     { name: "a", limit: -1, ttl: -1 },
@@ -92,6 +112,19 @@ test("the rules of a type take precedence in each family", () => {
   const comparison = compare({ a: "x" }, { a: "y" }, { rules, type: "topic" });
   const { source } = packageExport(rules, comparison, { action: "replace", hasQuestion: false });
   expect(source).toContain('a: ["immutable", "trim"]');
+});
+
+test("a manifest gets the rules for its kind", () => {
+  const manifest = (x: string) => ({
+    apiVersion: "v1",
+    kind: "ConfigMap",
+    metadata: { name: "a" },
+    data: { x },
+  });
+  const rules = JSON.stringify({ Job: { spec: "ignore" }, ConfigMap: { "data.x": "immutable" } });
+  const comparison = compare(manifest("a"), manifest("b"), { rules, facts: { tables: {}, schemas: "" } });
+  const { source } = packageExport(rules, comparison, { action: "replace", hasQuestion: false });
+  expect(source).toContain('"data.x": "immutable"');
 });
 
 describe.each<[string, (resource: object) => object]>([

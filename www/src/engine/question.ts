@@ -1,12 +1,14 @@
 // Finds the keys of the question about what only Old has, including those that the user has answered.
 
 import type { Comparison } from "whyreplace";
+import { manifestTypesOf } from "#package/model/manifest-types.js";
 import { withWildcards } from "#package/text/path-syntax.js";
 import { openKeyViews } from "#package/view/pair/open-keys.js";
 import { unlistedKeys } from "../report/presenter.js";
 import type { QuestionKey } from "../report/types.js";
 import { pairOptions, type Settings } from "./inputs.js";
 import { scalarArgument } from "./keywords.js";
+import { withManifestType } from "./manifest-target.js";
 import { filterKeywords, parseRules } from "./rule-edits.js";
 
 const MASKING_KEYWORDS: readonly string[] = ["secret", "hashed"];
@@ -22,7 +24,9 @@ export function questionKeys(report: Comparison, settings: Settings): QuestionKe
   );
 
   const paths = [...skipped].flatMap((path) => [path, withWildcards(path)]);
-  const { section } = parseRules(settings.rules, { type: settings.type ?? "", address: null });
+  const given = { type: settings.type ?? "", address: null };
+  const target = withManifestType(given, settings.rules, manifestTypesOf(report));
+  const { section } = parseRules(settings.rules, target);
   const rules = filterKeywords(settings.rules, section, paths, onlyMasks);
 
   // Once the keys count as removed, an inferred type skips those that it computes. Mark them separately, so

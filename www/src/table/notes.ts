@@ -28,7 +28,7 @@ function noteOf(row: Row): Note | undefined {
   if (row.isEngineKey) return { text: "Not compared after normalizing." };
   if (row.class !== "real" || row.settledBy?.source) return undefined;
   // The note on lost quotes is among the row's facts, and has its own condition.
-  if ("note" in row) return undefined;
+  if (row.note) return undefined;
 
   // If a real change is mixed with noise, and no inner row or line diff shows it, use the message that does.
   if (cause === "real-in-noise" && !isInner(row) && !row.isOrderOnly && !row.lines)
