@@ -202,7 +202,7 @@ changed key by a typo or by its quotes, or if its path does not fit a changed va
 | `config.engine` | A string | The same, and `"config": "json"` |
 | `$.name`, `/name`, `**.name` | Any | `name` or `*.name`. Quote a literal `$`, `/` or `**`. |
 
-If a value can have either shape, give it its own cost, such as `"config": "mutable"`.
+If a value can have either shape, also say whether changing it forces replacement, as in `"config": "mutable"`.
 
 Only `secret` accepts `disks.0.key`, `$.name`, `$..name`, `**.name` and a key without its quotes. If its path matches nothing
 in a resource, it matches by its keys at any depth: `variables.LICENSE` hides `environment[0].variables.LICENSE`, `config.sasl`
@@ -211,8 +211,8 @@ other keywords, including `hashed`, apply only to the path as written.
 
 ## Precedence
 
-Each keyword belongs to one of four families: cost, scope, flags and equality. The most specific pattern wins separately
-in each family, so a nested `keyed(name)` does not cancel `immutable` on its parent. A longer pattern is more specific.
+Each keyword belongs to one of four families: cost (update or replace), scope, flags and equality. The most specific pattern wins
+separately in each family, so a nested `keyed(name)` does not cancel `immutable` on its parent. A longer pattern is more specific.
 Between equally long ones, a name precedes a wildcard, and a type precedes `*`. Nothing cancels `secret`.
 In a three-way comparison (`remote`), a parent's `immutable` or `ignore` applies despite more specific rules.
 
@@ -233,8 +233,8 @@ from left to right.
 - **Under `one-or-many`, a single value is the list's only element,** so the rules for `a[*]` apply even if neither side is a
   list. For a single object, `a.kind` takes precedence over `a[*].kind`, `a.*` names its keys, and a scope on `a` treats it as
   an object.
-- **Setting or removing a block or element costs its own change, plus that of adding or removing each member.** So an
-  `immutable` member forces replacement, unless its own scope or default makes that no change. `allow-extra` excuses no member,
+- **Setting or removing a block or element also counts as adding or removing each of its members.** So an
+  `immutable` member forces replacement, unless its own scope or default makes that no change. `allow-extra` does not prevent this,
   nor does an inherited `computed`, `backend-default` or `write-only`.
 - **The keys of a `keyed` list are compared under their own rules.** With `default("TCP")`, an omitted protocol matches `"TCP"`.
 - **With `null-is-missing` in the same rule, a null key counts as omitted** for `computed`, `backend-default` and `write-only`.
