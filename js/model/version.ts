@@ -1,2 +1,2 @@
 /** The release that writes a report. A test keeps it equal to the version in package.json. */
-export const VERSION = "0.23.0";
+export const VERSION = "0.24.0";
