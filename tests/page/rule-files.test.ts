@@ -46,9 +46,9 @@ test.each(["resources.yml", "generated.yml", "pulumi-schema.json", "terraform-sc
 test("a rule set replaces the page's keywords of its families, says so, and can be undone", async () => {
   const own = { "*": { a: ["mutable", "trim"], b: ["secret", "computed"] } };
   await shown.after(() => shown.fill("rules", JSON.stringify(own)));
-  const told = await shown.after(() => load(ruleSet("ours.json", { "*": { a: "immutable", b: "ignore" } })));
+  await load(ruleSet("ours.json", { "*": { a: "immutable", b: "ignore" } }));
 
-  expect(told.verdict.action).toBe("replace");
+  await expect.poll(() => shown.title()).toBe("Spurious replacement");
   expect(await rules()).toEqual({ "*": { a: ["trim", "immutable"], b: ["secret", "ignore"] } });
   expect(await shown.page.locator(".overridden code").allInnerTexts()).toEqual([
     "mutable",
