@@ -111,8 +111,8 @@ function counter(): { report: () => void; entered: WebAssembly.Global } {
 
 /** The module with a call of `log_execution` in front of each function and loop. */
 function reporting(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
-  const module = binaryen.readBinary(bytes);
-  module.setFeatures(FEATURES.reduce<number>((all, name) => all | binaryen.Features[name], 0));
+  const features = FEATURES.reduce<number>((all, name) => all | binaryen.Features[name], 0);
+  const module = binaryen.readBinary(bytes, features);
   module.runPasses(["log-execution"]);
   return new Uint8Array(module.emitBinary());
 }
