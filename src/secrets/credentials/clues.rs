@@ -12,6 +12,7 @@
 use super::commands::command_clues;
 use super::generated::{MIN_ENCODED, is_base64};
 use super::text::text_clues;
+use super::urls::{LOGIN_END, starts_with_server};
 use crate::secrets::names::name_clues;
 use crate::secrets::word_set::WordSet;
 use json_diff::diagnostic::Span;
@@ -50,7 +51,12 @@ impl Clues {
         let (json, start) = (value.json(), value.span().start);
         let mut offsets = Vec::new();
         WORDS.any_end(json.as_bytes(), &mut |end| {
-            offsets.push(start + end as u32);
+            // Email addresses are common, so `@` is a clue only before a database's server.
+            let is_other_address = json.as_bytes()[..=end].ends_with(LOGIN_END.as_bytes())
+                && !starts_with_server(&json[end + 1..]);
+            if !is_other_address {
+                offsets.push(start + end as u32);
+            }
             false
         });
 
@@ -106,4 +112,23 @@ fn may_encode_text(word: &str) -> bool {
         |bytes: Vec<u8>| str::from_utf8(&bytes).err().is_none_or(|error| error.error_len().is_none());
     word.bytes().any(|byte| byte.is_ascii_uppercase())
         && base64_decoded(&word[..MIN_ENCODED]).is_some_and(is_text)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use json_diff::json::{self, Limits};
+    use json_diff::pulumi_value;
+
+    fn has_clue(text: &str) -> bool {
+        let document = pulumi_value::read(json::quoted(text).into(), Limits::default()).unwrap();
+        let value = Cursor::root(&document);
+        Clues::of(value).are_in(value.span())
+    }
+
+    #[test]
+    fn an_email_address_is_no_clue() {
+        assert!(!has_clue("shop@example.com"));
+        assert!(has_clue("shop:x@example.com:5432/shop"));
+    }
 }

@@ -31,7 +31,7 @@ pub fn dsn_passwords(text: &str) -> Vec<Range<usize>> {
 
 /// Recognizes `host:port/`, and `[protocol[(address)]]/` as in Go's MySQL driver. A program may register any protocol. Without
 /// an address, only Go's own count, because `ci.yml@refs/heads` has that form too.
-fn starts_with_server(text: &str) -> bool {
+pub fn starts_with_server(text: &str) -> bool {
     let rest = text.trim_start_matches(|each: char| each.is_ascii_alphanumeric() || "-_.".contains(each));
     let is_built_in = matches!(&text[..text.len() - rest.len()], "tcp" | "tcp4" | "tcp6" | "unix");
     let is_in_address = |each: char| !") '\"\n@".contains(each);
