@@ -45,19 +45,24 @@ export class WorkerClient {
 
   /** An eager worker loads its script while the module downloads and compiles. */
   start(isEager = false): Promise<void> {
+    if (this.#started !== undefined) return this.#started;
+
     compiledModule ??= packedModule();
     const spawn = async () => (this.#worker ??= this.#spawn());
-    this.#started ??= Promise.all([compiledModule, isEager && spawn()])
+    const started: Promise<void> = Promise.all([compiledModule, isEager && spawn()])
       .then(([module]) => {
         this.#hasModule = true;
         this.onLoad?.();
+        // If it was stopped during the download, sending would start a worker that nothing terminates.
+        if (started !== this.#started) throw this.#stopReason;
         return this.#send("start", [module]);
       })
       .catch((error: unknown) => {
         if (error instanceof NoModule) throw new DownloadError("module-text.js");
         throw error instanceof Canceled ? error : new DisplayError(startupMessage(error));
       });
-    return this.#started;
+    this.#started = started;
+    return started;
   }
 
   async call<M extends Method>(method: M, ...args: Args<M>): Returned<M> {
