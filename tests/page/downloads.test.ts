@@ -1,4 +1,4 @@
-// The progress and error messages for the download of the module.
+// The page while the module downloads, and if that fails.
 /** @module-tag browser */
 
 import type { Route } from "playwright-core";

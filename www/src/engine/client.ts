@@ -53,7 +53,7 @@ export class WorkerClient {
       .then(([module]) => {
         this.#hasModule = true;
         this.onLoad?.();
-        // If it was stopped during the download, sending would start a worker that nothing terminates.
+        // If `stop` was called during the download, reject: sending would start a worker that nothing terminates.
         if (started !== this.#started) throw this.#stopReason;
         return this.#send("start", [module]);
       })
