@@ -6,9 +6,9 @@ import { join } from "node:path";
 import { buildIncrementally } from "../build/incremental.mjs";
 import { output, root, runAsScript, runTool, toolPath } from "../process.mjs";
 
-/** How a test reaches dist/www, and the built package or CLI. All other tests import only sources. */
+/** How a test reaches dist/www, and the built package or CLI. An HTML report embeds the built element. All other tests import only sources. */
 const USES_PAGE = /pageFolder|\/browser\//;
-const USES_PACKAGE = /inject\("package"\)|dist\/|\/(?:packed|run-cli|work|support|integrations)\.js"/;
+const USES_PACKAGE = /inject\("package"\)|dist\/|--html|\/(?:packed|work|support|integrations)\.js"/;
 
 await runAsScript(import.meta.url, (/** @type {string[]} */ args) => {
   const files = output(process.execPath, [toolPath("vitest", "vitest"), "list", "--filesOnly", ...args]);

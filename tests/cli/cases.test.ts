@@ -1,31 +1,13 @@
-// Runs the command of each archive in cases/, and checks what its output must and must not contain. The expectations are model-labelled.
-// The archive also has the whole output, as a snapshot. Of the JSON outputs, only one for each kind of report is kept, because a new field
-// would change them all.
+// Checks each archive in cases/, except those that html-cases.test.ts has. The expectations are model-labelled.
 
-import { mkdtempDisposableSync, readdirSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { COLUMNS } from "#package/render/text/lines.js";
-import { archiveWith, CASES, caseNames, readCase, unpackCase } from "../support/cli-cases.js";
-import { runCliIn } from "../support/run-cli.js";
+import { checkCase, printsHtml, unwrapped } from "../support/check-case.js";
+import { CASES, caseNames, readCase } from "../support/cli-cases.js";
 
 const NAMES = caseNames();
-
-/** Joins each line with the next if the first word of that one would not have fit. */
-function unwrapped(text: string): string {
-  return text.replace(/(?<=^(.+))\n *(?=(\S+))/gm, (lineBreak, line: string, word: string) =>
-    line.length + 1 + word.length > COLUMNS ? " " : lineBreak,
-  );
-}
-
-const isFound = (pattern: string, ...texts: string[]) => texts.some((text) => RegExp(pattern).test(text));
-
-/** An HTML report embeds the element, whose bundle and hash change with every edit of the page. */
-const withoutBundle = (html: string) =>
-  html
-    .replace(/(?<=<script type="module">).*?(?=<\/script>)/s, "…")
-    .replace(/(?<=script-src 'sha256-)[^']+/, "…");
 
 test("forbidden text is found across a wrapped line, but not across two statements", () => {
   expect(unwrapped(`${"x".repeat(COLUMNS - 4)} no\n  change`)).toMatch(/no change/);
@@ -44,28 +26,4 @@ test("each plain file is the input of a case", () => {
   );
 });
 
-test.each(NAMES)("%s", async (name) => {
-  const each = readCase(name);
-  const { purpose, args, exit, matches, lacks, errors } = each;
-  using directory = mkdtempDisposableSync(join(tmpdir(), "whyreplace-"));
-  unpackCase(each, directory.path);
-
-  const { status, stdout, stderr } = runCliIn(directory.path, args);
-  const isWrapped = !args.some((flag) => ["--markdown", "--json", "--html"].includes(flag));
-  expect(
-    {
-      status,
-      missing: matches.filter((pattern) => !isFound(pattern, stdout, stdout.replace(/\s+/g, " "))),
-      forbidden: lacks.filter((pattern) => isFound(pattern, stdout, isWrapped ? unwrapped(stdout) : "")),
-      missingErrors: errors.filter((pattern) => !isFound(pattern, stderr)),
-    },
-    purpose,
-  ).toEqual({ status: exit, missing: [], forbidden: [], missingErrors: [] });
-
-  if (args.includes("--json") && !each.hasOutput) {
-    expect(matches, "a case without a snapshot must assert its output").not.toEqual([]);
-    return;
-  }
-  const output = args.includes("--html") ? withoutBundle(stdout) : stdout;
-  await expect(archiveWith(each, output, stderr)).toMatchFileSnapshot(each.path);
-});
+test.each(NAMES.filter((name) => !printsHtml(name)))("%s", checkCase);

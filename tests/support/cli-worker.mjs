@@ -1,10 +1,24 @@
 // Runs the CLI's `main` for run-cli.ts, which blocks until the result is posted.
 
 import { readFileSync } from "node:fs";
+import { registerHooks } from "node:module";
 import { Readable, Writable } from "node:stream";
+import { pathToFileURL } from "node:url";
 import { workerData } from "node:worker_threads";
+import { SOURCE_ALIASES } from "./source-aliases.ts";
 
 const { port, isDone } = workerData;
+
+// Vitest does not transform a worker's imports. Node strips the types itself, but the sources import each other as `.js`.
+registerHooks({
+  resolve(specifier, context, next) {
+    const alias = SOURCE_ALIASES.find(({ find }) => find.test(specifier));
+    if (alias) return next(pathToFileURL(specifier.replace(alias.find, alias.replacement)).href, context);
+
+    const isFromSource = context.parentURL?.endsWith(".ts") && specifier.startsWith(".");
+    return next(isFromSource ? specifier.replace(/\.js$/, ".ts") : specifier, context);
+  },
+});
 
 async function run({ args, input, env, isTTY }) {
   const { main } = await import("#package/cli/run.js");

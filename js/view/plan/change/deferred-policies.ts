@@ -52,9 +52,11 @@ export function editedDocuments(documents: readonly Resource[], resources: reado
 
 /** Finds an equal statement by its key, and compares one by one only if there is none. */
 class StatementSet {
+  readonly all: readonly Statement[];
   readonly #keys: Set<string>;
 
-  constructor(readonly all: readonly Statement[]) {
+  constructor(all: readonly Statement[]) {
+    this.all = all;
     this.#keys = new Set(all.map(keyOf));
   }
 
