@@ -22,6 +22,8 @@ const SCRIPT_INPUTS = [
   "package-lock.json",
 ];
 
+const ELEMENT_INPUTS = [...SCRIPT_INPUTS, "www", "examples/modules/plan.json"];
+
 /**
  * Brings dist/ up to date with the sources.
  * @param {{ page: boolean, bundles?: boolean, diff?: boolean }} options Without `bundles`, builds only the
@@ -39,9 +41,8 @@ export function buildIncrementally({ page, bundles = true, diff = true }) {
   if (!bundles) return;
   step("scripts", SCRIPT_INPUTS, buildTypeScript);
   if (diff) step("diff", [...SCRIPT_INPUTS, join(bindingsFolder, "diff.js")], bundleDiff);
-  step("element", [...SCRIPT_INPUTS, "www"], placeElement);
-  if (page)
-    step("page", [...SCRIPT_INPUTS, "www", "docs", "SECURITY.md", "CHANGELOG.md", wasmFile], buildPage);
+  step("element", ELEMENT_INPUTS, placeElement);
+  if (page) step("page", [...ELEMENT_INPUTS, "docs", "SECURITY.md", "CHANGELOG.md", wasmFile], buildPage);
 }
 
 /**
