@@ -27,7 +27,7 @@ export function ensureWasmTarget(say) {
 /** Builds a crate for WebAssembly and returns the module's path. */
 export function cargoBuildWasm(crate, profile = "release") {
   const config = `target.${TARGET}.rustflags=${JSON.stringify(remapFlags())}`;
-  // As a Rust library, too, it would keep each function for others: none that has one caller would become a part of it.
+  // Build only a cdylib. An rlib keeps its functions callable, so those with one caller are not inlined.
   const kind = ["--package", crate, "--lib", "--crate-type", "cdylib"];
   const args = ["rustc", "--locked", "--profile", profile, ...kind, "--config", config, ...TARGET_ARGS];
   run("cargo", args, { env: WITHOUT_RUSTFLAGS });

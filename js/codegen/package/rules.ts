@@ -58,7 +58,7 @@ function keptWords(
 ): readonly string[] {
   const { steps, words } = rule;
   const isNullInNew = valuesAt(now, steps).includes(null);
-  const needsComputed = words.includes("stable") || isNullInNew || isGuarded(rule, all);
+  const needsComputed = words.includes("stable") || isNullInNew || needsOwnScope(rule, all);
   const isReturned = valuesAt(old, steps).some((value) => value !== null);
 
   const dropped = [
@@ -68,8 +68,8 @@ function keptWords(
   return words.filter((word) => !dropped.includes(word));
 }
 
-/** Whether, without its scope, omitting a key could force replacement, or the key would inherit `ignore`. */
-function isGuarded(rule: WrittenRule, all: readonly WrittenRule[]): boolean {
+/** Whether `computed` must stay. Without it, omitting the key could force replacement, or the key would inherit `ignore`. */
+function needsOwnScope(rule: WrittenRule, all: readonly WrittenRule[]): boolean {
   const hasOwnCost = termsOf(rule.words).some(({ family }) => family === "cost");
   const isIgnoring = isOneOf("ignore", "ignore-local", "ignore-remote");
 

@@ -7,7 +7,7 @@ pub static FORMATS: ToolFormats =
 
 const DIFF: Hint = Hint {
     what: "the output of `sst diff`, which omits old values and replacements",
-    todo: "Pass the output of `sst diff --json`, or the Pulumi engine events of the run.",
+    remedy: "Pass the output of `sst diff --json`, or the Pulumi engine events of the run.",
 };
 
 /// Matches `SST 3.17.0  ready!` and `+  Jobs sst:aws:Queue → JobsQueue aws:sqs:Queue`.

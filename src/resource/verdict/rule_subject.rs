@@ -136,7 +136,7 @@ fn hiding_rules(set: &RuleTable, names: &[&str]) -> Vec<Rc<Rule>> {
     hiding
 }
 
-/// The values to hide because of a rule, where no rule decodes a string. One that holds a secret is hidden whole.
+/// The path to hide if this rule applies without the rules that decode strings. For a secret inside such a string, it is the string's path.
 pub fn hidden_pattern(rule: &Rule, rules: &Rules) -> Option<Path> {
     let hides = |word| matches!(word, Word::Scope(Scope::Secret | Scope::Hashed));
     let decodes = |term: &Term| term.exposes_paths() && !term.is_of_containers();

@@ -69,7 +69,7 @@ fn may_be_excused(rules: &Rules, state: &RuleState) -> bool {
         || rules.have_below(state.level(), excuses_edits)
 }
 
-/// A keyword does not if it only has a canonical form, or only concerns a missing or empty value.
+/// Whether a keyword can equate two non-empty values whose canonical forms differ.
 fn excuses_edits(word: Word) -> bool {
     use EqualityWord::{Default, EmptyIsMissing, NullIsMissing, OneOrMany, Set};
     use Scope::{AllowExtra, BackendDefault, Computed, IgnoreKeys, Optional, Secret};

@@ -50,8 +50,8 @@ def input_part(olds: Props, news: Props, root: Rule) -> Props:
 
     names = olds["_inputKeys"]
     old, new = unwrap(olds, "inputs", root), unwrap(news, "inputs", root)
-    given = arranged(new, new, narrowed(old, names, root), root, False)
-    return rewrap(olds, narrowed(old, names, root, given), root)
+    given = in_response_order(new, new, with_only_input_keys(old, names, root), root, False)
+    return rewrap(olds, with_only_input_keys(old, names, root, given), root)
 
 
 def live_state(response: Props, inputs: list[Any]) -> Props:
@@ -101,7 +101,7 @@ def names_in(given: Any, live: Any, rule: Rule) -> Any:
     return not is_null(live) or live is given
 
 
-def filled(live: Any, given: Any, names: Any, rule: Rule) -> Any:
+def with_unreturned_inputs(live: Any, given: Any, names: Any, rule: Rule) -> Any:
     """Add the inputs that the service did not return. A missing list element stays missing."""
     if is_null(names):
         return live
@@ -112,7 +112,9 @@ def filled(live: Any, given: Any, names: Any, rule: Rule) -> Any:
         return given if is_unreturned(names) else live
 
     def inner(key: Any) -> Any:
-        return filled(member(live, key), member(given, key), member(names, key), child(rule, key))
+        return with_unreturned_inputs(
+            member(live, key), member(given, key), member(names, key), child(rule, key)
+        )
 
     if isinstance(live, list):
         return [None if item is None else inner(at) for at, item in enumerate(live)]
@@ -134,7 +136,7 @@ def keeps_input(given: Any, rule: Rule) -> bool:
     return any(write_only in each.get("scope", []) for each in [rule, *item_rules])
 
 
-def narrowed(old: Any, names: Any, outer: Rule, new: Any = MISSING) -> Any:
+def with_only_input_keys(old: Any, names: Any, outer: Rule, new: Any = MISSING) -> Any:
     """Drop the keys that neither the previous nor the present inputs have."""
     if isinstance(names, bool) or names is None:
         return old
@@ -145,7 +147,9 @@ def narrowed(old: Any, names: Any, outer: Rule, new: Any = MISSING) -> Any:
         new = new | respelled(new, list(old))
 
     def inner(key: Any) -> Any:
-        return narrowed(member(old, key), member(names, key), own_rule(rule, key), member(new, key))
+        return with_only_input_keys(
+            member(old, key), member(names, key), own_rule(rule, key), member(new, key)
+        )
 
     if isinstance(old, list):
         return [inner(at) for at in range(len(old))]
@@ -155,7 +159,7 @@ def narrowed(old: Any, names: Any, outer: Rule, new: Any = MISSING) -> Any:
     return old
 
 
-def arranged(value: Any, given: Any, live: Any, rule: Rule, may_move: bool = True) -> Any:
+def in_response_order(value: Any, given: Any, live: Any, rule: Rule, may_move: bool = True) -> Any:
     """Order an input's lists, or their names, like the returned ones. None fills the gaps."""
     if "one_or_many" in rule:
         value, given = (rule["one_or_many"]["like"](each, live) for each in (value, given))
@@ -165,7 +169,7 @@ def arranged(value: Any, given: Any, live: Any, rule: Rule, may_move: bool = Tru
 
     def inner(at: Any, to: Any) -> Any:
         sides = member(value, at), member(given, at), member(live, to)
-        return arranged(*sides, child(rule, to), may_move)
+        return in_response_order(*sides, child(rule, to), may_move)
 
     if all(isinstance(each, list) for each in (value, given, live)):
         partners = partners_of(live, given, rule, may_move)

@@ -39,8 +39,8 @@ export function inputPart(olds: object, news: object, root: Resource): Props {
   if (names === undefined) return withoutKeys(olds, ["_earlierValues"]);
 
   const [old, now] = [olds, news].map((side) => root.wrapper?.inputs(side) ?? side);
-  const given = arranged(now, now, narrowed(old, names, root), root, false);
-  const part = narrowed(old, names, root, given) as Props;
+  const given = inResponseOrder(now, now, withOnlyInputKeys(old, names, root), root, false);
+  const part = withOnlyInputKeys(old, names, root, given) as Props;
   return root.wrapper?.restored(olds, part) ?? part;
 }
 
@@ -89,14 +89,24 @@ export function namesIn(input: unknown, returned: unknown, outer: Rule): unknown
 }
 
 /** Add the inputs that the service did not return. A missing list element stays missing. */
-export function filled(live: unknown, input: unknown, names: unknown, outer: Rule): unknown {
+export function withUnreturnedInputs(
+  live: unknown,
+  input: unknown,
+  names: unknown,
+  outer: Rule,
+): unknown {
   if (isNull(names)) return live;
   const rule = forSingle(outer, input);
   if (keepsInput(input, rule)) return input;
   if (isNull(live)) return isUnreturned(names) ? input : live;
 
   const inner = (key: Key) =>
-    filled(member(live, key), member(input, key), member(names, key), child(rule, key));
+    withUnreturnedInputs(
+      member(live, key),
+      member(input, key),
+      member(names, key),
+      child(rule, key),
+    );
   if (Array.isArray(live)) return live.map((item, at) => (item === null ? null : inner(at)));
   if (!isObject(live) || !isObject(names)) return live;
   return objectOf(Object.keys({ ...live, ...names }), inner);
@@ -114,7 +124,12 @@ function keepsInput(input: unknown, rule: Rule): boolean {
 }
 
 /** Drop the keys that neither the previous nor the present inputs have. */
-export function narrowed(old: unknown, names: unknown, outer: Rule, given?: unknown): unknown {
+export function withOnlyInputKeys(
+  old: unknown,
+  names: unknown,
+  outer: Rule,
+  given?: unknown,
+): unknown {
   if (typeof names === "boolean" || names === null) return old;
   const rule = forSingle(outer, old);
   let now = outer.oneOrMany && isObject(old) && Array.isArray(given) ? given[0] : given;
@@ -123,28 +138,36 @@ export function narrowed(old: unknown, names: unknown, outer: Rule, given?: unkn
   }
 
   const inner = (key: Key) =>
-    narrowed(member(old, key), member(names, key), ownRule(rule, key), member(now, key));
+    withOnlyInputKeys(member(old, key), member(names, key), ownRule(rule, key), member(now, key));
   if (Array.isArray(old)) return old.map((_, at) => inner(at));
   const inputs = [names, now].filter(isObject);
   return isObject(old) && inputs.length > 0 ? objectOf(inputs.flatMap(Object.keys), inner) : old;
 }
 
 /** Order an input's lists, or their names, like the returned ones. Null fills the gaps. */
-export function arranged(
-  own: unknown,
-  sent: unknown,
-  live: unknown,
+export function inResponseOrder(
+  unordered: unknown,
+  inputs: unknown,
+  response: unknown,
   outer: Rule,
   mayMove = true,
 ): unknown {
-  const [value, input] = [own, sent].map((each) => outer.oneOrMany?.like(each, live) ?? each);
+  const [value, input] = [unordered, inputs].map(
+    (each) => outer.oneOrMany?.like(each, response) ?? each,
+  );
   const rule = forSingle(outer, input);
   if (keepsInput(input, rule)) return value;
 
   const inner = (from: Key, to: Key) =>
-    arranged(member(value, from), member(input, from), member(live, to), child(rule, to), mayMove);
-  if (Array.isArray(value) && Array.isArray(input) && Array.isArray(live)) {
-    const partners = partnersOf(live, input, rule, mayMove);
+    inResponseOrder(
+      member(value, from),
+      member(input, from),
+      member(response, to),
+      child(rule, to),
+      mayMove,
+    );
+  if (Array.isArray(value) && Array.isArray(input) && Array.isArray(response)) {
+    const partners = partnersOf(response, input, rule, mayMove);
     return partners.map((from, to) => (from < 0 ? null : inner(from, to)));
   }
   if (!isObject(value)) return value;

@@ -38,19 +38,19 @@ pub static FORMATS: ToolFormats = ToolFormats {
 
 const TEMPLATE: Hint = Hint {
     what: "a single CloudFormation template",
-    todo: "Compare it with the deployed one: run `aws cloudformation get-template --stack-name STACK > old.json`, then pass the old and the new template.",
+    remedy: "Compare it with the deployed one: run `aws cloudformation get-template --stack-name STACK > old.json`, then pass the old and the new template.",
 };
 const MANIFEST: Hint = Hint {
     what: "the manifest of a CDK cloud assembly",
-    todo: "Pass two `cdk.out` folders, or the old and the new `STACK.template.json`.",
+    remedy: "Pass two `cdk.out` folders, or the old and the new `STACK.template.json`.",
 };
 const CDK_DIFF: Hint = Hint {
     what: "`cdk diff` output without a readable resource",
-    todo: "Pass the whole output, with its line breaks and without line prefixes: `cdk diff 2>&1 | whyreplace -`. Or compare the old and the new template.",
+    remedy: "Pass the whole output, with its line breaks and without line prefixes: `cdk diff 2>&1 | whyreplace -`. Or compare the old and the new template.",
 };
 const CDK_DRIFT: Hint = Hint {
     what: "the output of `cdk drift`, which shows what already changed outside CloudFormation",
-    todo: "To see what a deployment would do, run `cdk diff 2>&1 | whyreplace -`.",
+    remedy: "To see what a deployment would do, run `cdk diff 2>&1 | whyreplace -`.",
 };
 
 fn is_change_set(root: Cursor) -> bool {

@@ -85,17 +85,17 @@ pub fn has_line_starting(text: &str, prefix: &str) -> bool {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Hint {
     pub what: &'static str,
-    pub todo: &'static str,
+    pub remedy: &'static str,
 }
 
 impl Hint {
     pub fn problem(self, span: Option<Span>) -> Problem {
         Problem::new(Code::PlanOther, format!("expected a plan, but found {}", self.what), span)
-            .with_note(self.todo)
+            .with_note(self.remedy)
     }
 
     pub fn detected(self, confidence: Confidence) -> DetectedFormat {
-        let hint = format!("The input is {}. {}", self.what, self.todo);
+        let hint = format!("The input is {}. {}", self.what, self.remedy);
         DetectedFormat { format: Format::Refused, confidence, hint, pairable: None }
     }
 }

@@ -35,5 +35,5 @@ pub static FORMATS: ToolFormats = ToolFormats {
 
 const BUNDLE: &str = "Run `databricks bundle plan -o json > plan.json` and use plan.json.";
 const TEXT_BUNDLE: Hint =
-    Hint { what: "the text output of a Databricks bundle plan, which omits values", todo: BUNDLE };
-const ONE_STATE: Hint = Hint { what: "a Databricks bundle state file", todo: BUNDLE };
+    Hint { what: "the text output of a Databricks bundle plan, which omits values", remedy: BUNDLE };
+const ONE_STATE: Hint = Hint { what: "a Databricks bundle state file", remedy: BUNDLE };

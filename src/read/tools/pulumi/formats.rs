@@ -63,12 +63,12 @@ pub static FORMATS: ToolFormats = ToolFormats {
 };
 
 const PREVIEW: &str = "Run `pulumi preview --json > plan.json` and use plan.json.";
-const TEXT_PREVIEW: Hint = Hint { what: "Pulumi output without a readable step", todo: PREVIEW };
+const TEXT_PREVIEW: Hint = Hint { what: "Pulumi output without a readable step", remedy: PREVIEW };
 const EXPORT: Hint = Hint {
     what: "a Pulumi state file",
-    todo: "Run `pulumi preview --json > plan.json` and use plan.json, or compare two stack exports.",
+    remedy: "Run `pulumi preview --json > plan.json` and use plan.json, or compare two stack exports.",
 };
-const SUMMARY: Hint = Hint { what: "a Pulumi run summary, which omits values", todo: PREVIEW };
+const SUMMARY: Hint = Hint { what: "a Pulumi run summary, which omits values", remedy: PREVIEW };
 
 fn is_preview(document: Cursor) -> bool {
     // A saved report has such messages too. As a preview without steps, it would pass every gate.

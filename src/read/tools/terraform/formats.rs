@@ -48,18 +48,18 @@ pub static FORMATS: ToolFormats = ToolFormats {
 const SHOW: &str = "Run `terraform plan -out=plan.bin`, then `terraform show -json plan.bin > plan.json`, \
     and use plan.json. For OpenTofu, replace `terraform` with `tofu`.";
 const STREAM: Hint =
-    Hint { what: "a Terraform message stream that is reformatted or contains no plan", todo: SHOW };
-const STATE: Hint = Hint { what: "a Terraform state file", todo: SHOW };
+    Hint { what: "a Terraform message stream that is reformatted or contains no plan", remedy: SHOW };
+const STATE: Hint = Hint { what: "a Terraform state file", remedy: SHOW };
 const BINARY: Hint = Hint {
     what: "a binary Terraform plan file",
-    todo: "Run `terraform show -json FILE > plan.json` (or `tofu show -json`) and use plan.json.",
+    remedy: "Run `terraform show -json FILE > plan.json` (or `tofu show -json`) and use plan.json.",
 };
 const SCHEMA: Hint = Hint {
     what: "Terraform provider schemas",
-    todo: "Load it as a rule file. To get a plan, run `terraform show -json plan.bin`.",
+    remedy: "Load it as a rule file. To get a plan, run `terraform show -json plan.bin`.",
 };
-pub const HCL: Hint = Hint { what: "a Terraform configuration", todo: SHOW };
-const TEXT_PLAN: Hint = Hint { what: "Terraform plan text in an unsupported wrapper", todo: SHOW };
+pub const HCL: Hint = Hint { what: "a Terraform configuration", remedy: SHOW };
+const TEXT_PLAN: Hint = Hint { what: "Terraform plan text in an unsupported wrapper", remedy: SHOW };
 
 /// Lines that introduce plan text.
 pub const BANNERS: [&str; 4] = [
