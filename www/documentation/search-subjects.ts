@@ -123,7 +123,11 @@ export const SUBJECTS: Record<string, Record<string, string>> = {
     paths: "wildcard, glob, nested key",
   },
   "diagnostics.html": { diagnostics: "error messages, warnings, troubleshooting" },
-  "benchmarks.html": { accuracy: "wrong results, trust", speed: "benchmark, large plans" },
+  "benchmarks.html": {
+    accuracy: "wrong results, trust",
+    speed: "benchmark, large plans",
+    size: "how big, Wasm, bundle",
+  },
   "security.html": {
     guarantees: "privacy, upload, telemetry, send plan or data, network, offline, safe, secrets",
     "undeclared-secrets": "leak",
