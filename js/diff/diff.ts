@@ -27,7 +27,17 @@ import { unchangedDiff } from "./unchanged.js";
  * The whole rule set is checked when that object is first passed. Later calls read only `*` and the type's entry,
  * and notice edits to them.
  *
- * @throws TypeError for an invalid rule, option or document, and for a replacement that would rest on a guess.
+ * @throws TypeError instead of guessing, for:
+ * - An invalid option or document, such as null, an invalid `Date`, hidden state or a stored `"[secret]"`.
+ * - A rule of any type that is invalid or has no effect, such as `imutable`, `$.name`, or `immutable` inside an
+ *   ignored key.
+ * - A rule with a wrong path, such as `regoin` when `region` changes, or `disks.0.type` on a list.
+ * - A replacement by a rule that cannot read the value, such as `"10Gi"` under `increase-only`, or `string` on an
+ *   object.
+ * - An ambiguous order, such as `"14.9"` against `"14.10"` under a bare `increase-only`.
+ * - A `set` that is reordered and edited, if matching its elements differently would avoid replacement.
+ * - A replacement that may not be an edit: with `oldIs: "state"`, a nested key that only `old` has, and with
+ *   `"inputs"`, an added `write-only` value.
  */
 export function diff<Word extends string = string>(
   old: object,

@@ -333,7 +333,7 @@ const DIAGNOSTICS_INTRODUCTION: &str = "\
 # Diagnostics
 
 Each entry of a report's `diagnostics` has one of these codes, a `severity` and a `message`. Its `range` locates it in the input, if it has a place.
-In scripts, test the code: messages can change. For those that stop a gate, [exit codes](command-line.md#exit-codes) has the solutions.
+In scripts, test the code: messages can change. Some of them [stop a gate](command-line.md#exit-codes).
 
 | Code | Severity | Meaning |
 |---|---|---|

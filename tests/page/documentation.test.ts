@@ -156,7 +156,6 @@ describe("search", async () => {
     ["gitlab", "pipeline.html#gitlab-ci"],
     ["monor", "pipeline.html#monorepos"],
     ["perpetaul", "replacements.html#perpetual-diffs"],
-    ["tainted", "replacements.html#tainted-resources"],
     ["create_before_destroy", "replacements.html#create_before_destroy"],
     ["prevent_destroy", "replacements.html#prevent_destroy"],
     ["perpetual diff", "replacements.html#perpetual-diffs"],
@@ -166,7 +165,7 @@ describe("search", async () => {
     ["exit codes", "command-line.html#exit-codes"],
     ["azure devops pipelines", "pipeline.html#other-runners"],
     ["iam-policy", "rules.html#iam-policy"],
-    ["ForceNew", "replacements.html#forcenew-attributes"],
+    ["ForceNew", "replacements.html#avoid-a-replacement"],
     ["old and new json", "old-and-new.html#getting-old-and-new-json"],
     ["compare yaml", "old-and-new.html#compare-yaml-files"],
     ["mark a key as immutable", "old-and-new.html#mark-a-key-as-immutable"],
@@ -229,12 +228,12 @@ describe("search", async () => {
   test.each(["", " ", "?"])("%j finds nothing", (query) => expect(search(query)).toEqual([]));
 
   test("a word that no section has does not empty the results", () => {
-    expect(search("tainted zeppelin")[0]?.href).toBe("replacements.html#tainted-resources");
+    expect(search("monorepos zeppelin")[0]?.href).toBe("pipeline.html#monorepos");
   });
 
   test("a heading is not indexed under the previous section", () => {
-    const headings = search("tainted").map(({ heading }) => heading);
-    expect(headings).toContain("Tainted resources");
-    expect(headings.join()).not.toContain("replace_triggered_by");
+    const headings = search("monorepos").map(({ heading }) => heading);
+    expect(headings).toContain("Monorepos");
+    expect(headings.join()).not.toContain("Atlantis");
   });
 });

@@ -6,13 +6,12 @@ export const SUBJECTS: Record<string, Record<string, string>> = {
   "installation.html": {
     "install-whyreplace": "setup, download, requirements, Node version, Rust, npm",
     "adding-it-to-a-project": "install dependency, npm package, without Rust",
-    "opening-the-page": "run locally, start server",
+    "opening-the-page": "run locally, start server, plan inspector, viewer",
     "build-times": "slow compile, takes long",
     platforms: "Windows, macOS, Linux, operating system, supported browsers",
   },
   "terraform.html": {
-    "review-a-terraform-plan": "OpenTofu",
-    "reading-the-report": "understand output",
+    "review-a-terraform-plan": "OpenTofu, understand output",
     "reading-a-ci-log-or-plan-text": "paste, pipe, stdin, console output",
     "what-json-adds": "plan text versus JSON",
     "binary-plans": "tfplan, saved plan file",
@@ -25,8 +24,7 @@ export const SUBJECTS: Record<string, Record<string, string>> = {
   "kubernetes.html": {
     "check-a-helm-upgrade": "Kubernetes manifests, chart, Kustomize, several YAML documents",
     "after-a-rejection": "field is immutable, upgrade failed",
-    "read-a-line-diff": "kubectl, git, Helm, Argo CD, patch",
-    "a-diff-that-returns-after-each-apply": "out of sync",
+    "read-a-line-diff": "kubectl, git, Helm, Argo CD, out of sync, patch",
   },
   "old-and-new.html": {
     "compare-two-documents": "JSON files, before and after",
@@ -36,15 +34,14 @@ export const SUBJECTS: Record<string, Record<string, string>> = {
     "an-api-response-against-its-inputs": "server defaults, extra, computed, read-only keys",
   },
   "reports.html": {
+    "read-and-share-a-report": "verbose, show all, full output, truncated, hidden details",
     risks: "security warnings, IAM policy, permissions, public access",
     causes: "root cause, reason, variable",
-    "hidden-details": "verbose, show all, full output, truncated",
     "share-an-html-report": "save, export, offline file",
     "share-a-link": "URL, permalink, send, export",
-    "using-the-page": "plan inspector, viewer, keyboard shortcuts",
   },
   "replacements.html": {
-    "avoid-a-replacement": "resource forces replacement",
+    "avoid-a-replacement": "resource forces replacement, ForceNew, RequiresReplace",
     "check-a-fix-by-comparing-two-plans": "difference between plans",
     cascades: "dependencies, dependent resources, downstream, chain",
     "known-after-apply": "unknown value, data source",
@@ -62,7 +59,6 @@ export const SUBJECTS: Record<string, Record<string, string>> = {
     "network-failures": "proxy, retry",
     "other-runners": "Azure DevOps Pipelines, Jenkins, Bitbucket, CircleCI",
     monorepos: "Terragrunt, several stacks, plans, workspaces, environments",
-    "reading-the-comment": "too long, emoji",
   },
   "gates.html": {
     "block-and-approve-changes": "--fail-on, fail the build, CI pipeline, gate",
