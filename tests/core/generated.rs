@@ -181,7 +181,7 @@ const USAGE: &str = r#"
 | `ports[0]` | A list element by index |
 | `containers[*].image` | A property of every list element |
 | `env[name="PORT"].value` | A property of one element in a `keyed` list |
-| `policy.Statement[*].Action` | A value inside a string, if `policy` has a keyword such as `json` or `yaml`. `secret` needs neither. |
+| `policy.Statement[*].Action` | A value inside a string, if `policy` has a keyword such as `json` or `yaml`. [`secret`](#paths-of-secrets) needs neither. |
 
 Only `secret` has a recursive wildcard. If an API returns strings at every depth, add `string` to one path for each level: `*`, `*.*`
 and `*.*.*`. Keep a path's other keywords, as in `"*": ["string", "immutable"]`. A scalar with its own normalizer needs `string`
@@ -192,22 +192,8 @@ letter case, even under `keys-case-insensitive`.
 
 A key with dots needs its quotes: `config.sasl.login` is a nested property, and `config["sasl.login"]` is one key.
 
-A rule that forces replacement must be able to match. `diff` throws, and no gate that a replacement could fail passes, if the rule misses a
-changed key by a typo or by its quotes, or if its path does not fit a changed value:
-
-| Rule | Value | Write |
-|---|---|---|
-| `disks.0.type` | A list | `disks[0].type` or `disks[*].type` |
-| `boot[0].type` | An object | `boot.type` |
-| `config.engine` | A string | The same, and `"config": "json"` |
-| `$.name`, `/name`, `**.name` | Any | `name` or `*.name`. Quote a literal `$`, `/` or `**`. |
-
-If a value can have either shape, also say whether changing it forces replacement, as in `"config": "mutable"`.
-
-Only `secret` accepts `disks.0.key`, `$.name`, `$..name`, `**.name` and a key without its quotes. If its path matches nothing
-in a resource, it matches by its keys at any depth: `variables.LICENSE` hides `environment[0].variables.LICENSE`, `config.sasl`
-hides `config["sasl.login"]`, and `LICENSE` hides `env[name="LICENSE"].value`. A written index or selector still selects. The rule's
-other keywords, including `hashed`, apply only to the path as written.
+A rule that forces replacement must be able to match. If it misses a changed key by a typo, by its quotes or by its shape, as `disks.0.type` misses
+`disks[0].type`, `diff` throws, and no gate that a replacement could fail passes. The error says what to write.
 
 ## Precedence
 
@@ -219,30 +205,8 @@ In a three-way comparison (`remote`), a parent's `immutable` or `ignore` applies
 `{"*": {"*": "ignore", "name": "immutable"}}` would ignore `name` too, so it is refused. To compare only that key, give it a
 scope of its own: `["optional", "immutable"]`.
 
-Cost, scope and flag keywords also apply to nested properties. Normalizers apply only at their own path. A suggested rule has
-no effect until you add it to the rule set.
-
-## Combining rules
-
-Values that are equal under a keyword are equal wherever that keyword applies, and can stand for each other. Normalizers run
-from left to right.
-
-- **A default passes through the normalizers before it.** Under `["duration", "default(\"1h\")"]`, a missing key equals `"60m"`.
-  After a decoder such as `base64`, the argument is the decoded text. A relation such as `version-prefix` sees only a default
-  that precedes it.
-- **Under `one-or-many`, a single value is the list's only element,** so the rules for `a[*]` apply even if neither side is a
-  list. For a single object, `a.kind` takes precedence over `a[*].kind`, `a.*` names its keys, and a scope on `a` treats it as
-  an object.
-- **Setting or removing a block or element also counts as adding or removing each of its members.** So an
-  `immutable` member forces replacement, unless its own scope or default makes that no change. `allow-extra` does not prevent this,
-  nor does an inherited `computed`, `backend-default` or `write-only`.
-- **The keys of a `keyed` list are compared under their own rules.** With `default("TCP")`, an omitted protocol matches `"TCP"`.
-- **With `null-is-missing` in the same rule, a null key counts as omitted** for `computed`, `backend-default` and `write-only`.
-  With `empty-is-missing`, so does `""`.
-- **An unknown block is assumed to change the values that the old one holds.** It can still add an immutable key, so pass
-  `unknown()` for the smallest value that you can, and decide again once it is known.
-- **Rules apply inside a secret.** But a secret inside a value turns off a keyword that reads the whole value, such as
-  `iam-policy` or `ref`.
+Cost, scope and flag keywords also apply to nested properties. Normalizers apply only at their own path, from left to right.
+[Combining rules](#combining-rules) has the corner cases.
 
 ## Arguments
 
@@ -262,6 +226,37 @@ Reference the package's JSON Schema to get completion and keyword descriptions:
   "topic": { "name": "immutable" }
 }
 ```
+"#;
+
+/// The corner cases, which follow the keywords.
+const APPENDIX: &str = r#"
+## Combining rules
+
+Values that are equal under a keyword are equal wherever that keyword applies, and can stand for each other.
+
+- A default passes through the normalizers before it. Under `["duration", "default(\"1h\")"]`, a missing key equals `"60m"`.
+  After a decoder such as `base64`, the argument is the decoded text. A relation such as `version-prefix` sees only a default
+  that precedes it.
+- Under `one-or-many`, a single value is the list's only element, so the rules for `a[*]` apply even if neither side is a
+  list. For a single object, `a.kind` takes precedence over `a[*].kind`, `a.*` names its keys, and a scope on `a` treats it as
+  an object.
+- Setting or removing a block or element also counts as adding or removing each of its members. So an
+  `immutable` member forces replacement, unless its own scope or default makes that no change. `allow-extra` does not prevent this,
+  nor does an inherited `computed`, `backend-default` or `write-only`.
+- The keys of a `keyed` list are compared under their own rules. With `default("TCP")`, an omitted protocol matches `"TCP"`.
+- With `null-is-missing` in the same rule, a null key counts as omitted for `computed`, `backend-default` and `write-only`.
+  With `empty-is-missing`, so does `""`.
+- An unknown block is assumed to change the values that the old one holds. It can still add an immutable key, so pass
+  `unknown()` for the smallest value that you can, and decide again once it is known.
+- Rules apply inside a secret. But a secret inside a value turns off a keyword that reads the whole value, such as
+  `iam-policy` or `ref`.
+
+## Paths of secrets
+
+Only `secret` accepts `disks.0.key`, `$.name`, `$..name`, `**.name` and a key without its quotes. If its path matches nothing
+in a resource, it matches by its keys at any depth: `variables.LICENSE` hides `environment[0].variables.LICENSE`, `config.sasl`
+hides `config["sasl.login"]`, and `LICENSE` hides `env[name="LICENSE"].value`. A written index or selector still selects. The rule's
+other keywords, including `hashed`, apply only to the path as written.
 "#;
 
 const NORMALIZERS: &str = "\
@@ -302,6 +297,7 @@ fn reference() -> String {
         assert_eq!(word.family, family, "{} is in another family's table", word.name);
         writeln!(text, "| {} |", cells(&word).join(" | ")).unwrap();
     }
+    text.push_str(APPENDIX);
     text
 }
 
