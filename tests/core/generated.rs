@@ -232,24 +232,14 @@ Reference the package's JSON Schema to get completion and keyword descriptions:
 const APPENDIX: &str = r#"
 ## Combining rules
 
-Values that are equal under a keyword are equal wherever that keyword applies, and can stand for each other.
+Setting or removing a block or element also counts as adding or removing each of its members. So an `immutable` member forces
+replacement, unless its own scope or default makes that no change. `allow-extra` does not prevent this, nor does an inherited
+`computed`, `backend-default` or `write-only`.
 
-- A default passes through the normalizers before it. Under `["duration", "default(\"1h\")"]`, a missing key equals `"60m"`.
-  After a decoder such as `base64`, the argument is the decoded text. A relation such as `version-prefix` sees only a default
-  that precedes it.
-- Under `one-or-many`, a single value is the list's only element, so the rules for `a[*]` apply even if neither side is a
-  list. For a single object, `a.kind` takes precedence over `a[*].kind`, `a.*` names its keys, and a scope on `a` treats it as
-  an object.
-- Setting or removing a block or element also counts as adding or removing each of its members. So an
-  `immutable` member forces replacement, unless its own scope or default makes that no change. `allow-extra` does not prevent this,
-  nor does an inherited `computed`, `backend-default` or `write-only`.
-- The keys of a `keyed` list are compared under their own rules. With `default("TCP")`, an omitted protocol matches `"TCP"`.
-- With `null-is-missing` in the same rule, a null key counts as omitted for `computed`, `backend-default` and `write-only`.
-  With `empty-is-missing`, so does `""`.
-- An unknown block is assumed to change the values that the old one holds. It can still add an immutable key, so pass
-  `unknown()` for the smallest value that you can, and decide again once it is known.
-- Rules apply inside a secret. But a secret inside a value turns off a keyword that reads the whole value, such as
-  `iam-policy` or `ref`.
+An unknown block is assumed to change the values that the old one holds. It can still add an immutable key, so pass `unknown()`
+for the smallest value that you can, and decide again once it is known.
+
+The declaration of the type `RuleSet` specifies how defaults, lists, nulls and secrets combine with other keywords.
 
 ## Paths of secrets
 
