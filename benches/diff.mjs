@@ -110,7 +110,7 @@ async function calls(step, edit) {
   const engines = [
     ({ old, now, type }) => diff(old, now, { type, rules, oldIs: "inputs" }).changes,
     ({ old, now, type }) => {
-      const comparison = compare(old, now, { type, rules, oldIs: "inputs" });
+      const comparison = compare(old, now, { type, rules, oldIs: "inputs", rulesApplied: true });
       const { changes } = comparison.verdict;
       comparison.dispose();
       return changes;

@@ -25,7 +25,7 @@ pub fn agrees_with_compare(text: &str) {
     }
 
     let extra = ExtraInputs { rules: Some(rules.into()), ..ExtraInputs::default() };
-    let options = Options { old_is: Some(old_is), ..Options::default() };
+    let options = Options { old_is: Some(old_is), rules_applied: true, ..Options::default() };
     let comparison = Comparison::of_inputs([old.into(), new.into()], [true; 2], extra, options);
     assert_ne!(comparison.report().format, Format::Refused);
 

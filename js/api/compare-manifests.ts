@@ -7,12 +7,16 @@ import { Handle } from "../bridge/handle.js";
 import { buffer, call, optionBuffers } from "../bridge/module.js";
 import { checkFields } from "../bridge/option-checks.js";
 import { checkedOptions, OPTIONS } from "../bridge/options.js";
+import { withoutGuess } from "../lazy/guarded-verdict.js";
 import { comparisonOf, withObjects } from "../lazy/reports.js";
 import type { JsonInput, Options } from "../model/options.js";
 import type { Comparison } from "../model/report.js";
 
 /** Options of {@link compareManifests}. */
-export type ManifestOptions = Pick<Options, "facts" | "rules" | "oldIs" | "reveal" | "limits">;
+export type ManifestOptions = Pick<
+  Options,
+  "facts" | "rules" | "oldIs" | "rulesApplied" | "reveal" | "limits"
+>;
 
 /**
  * Compares two whole files of Kubernetes manifests, as the CLI does. If either has several, `objects` has a
@@ -28,9 +32,9 @@ export type ManifestOptions = Pick<Options, "facts" | "rules" | "oldIs" | "revea
  * @throws TypeError if an argument or option has the wrong type, or an option is unknown.
  */
 export function compareManifests(old: JsonInput, now: JsonInput, options: ManifestOptions = {}): Comparison {
-  const { facts, rules, oldIs, reveal, limits } = OPTIONS;
+  const { facts, rules, oldIs, rulesApplied, reveal, limits } = OPTIONS;
   checkObject(options, "options");
-  checkFields(options, { facts, rules, oldIs, reveal, limits }, "option");
+  checkFields(options, { facts, rules, oldIs, rulesApplied, reveal, limits }, "option");
 
   const encoder = encoderState();
   const [oldText, newText] = [encoded(old, "old", encoder), encoded(now, "new", encoder)];
@@ -42,5 +46,5 @@ export function compareManifests(old: JsonInput, now: JsonInput, options: Manife
       return ComparisonHandle.ofManifests(buffer(oldText), buffer(newText), rulesBuffer, others);
     });
   const handle = new Handle(read, rereadableLength([oldText, newText, ...given]));
-  return withObjects(comparisonOf(handle, encoder, options));
+  return withoutGuess(withObjects(comparisonOf(handle, encoder, options)));
 }

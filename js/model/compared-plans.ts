@@ -35,7 +35,7 @@ export type Obstacle = "refused" | "other-tool" | "other-stack" | "incomplete" |
 
 /** The differences between two plans, as plain data. Resources are shared with the input reports. */
 export interface ComparedPlans {
-  /** The report schema version, currently 1. */
+  /** The report schema version, currently 2. */
   readonly schema: number;
   /** Null if the plans are fully comparable. Otherwise, the lists may be incomplete. */
   readonly obstacle: Obstacle | null;

@@ -59,7 +59,7 @@ export interface GateReason {
 
 /** A pattern or an approval that has no effect, or an assumption. It does not change the result. */
 export interface GateWarning {
-  code: "unused-pattern" | "expired-approval" | "unused-approval" | "assumed-update";
+  code: "unused-pattern" | "expired-approval" | "unused-approval" | "assumed-update" | "unapplied-rules";
   /** One sentence or two. The report's secrets are redacted. */
   message: string;
   /** The entry of `allow` that it is about. */

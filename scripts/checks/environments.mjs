@@ -31,13 +31,13 @@ const EMBEDDED_MODULE = /H4sI[\w+/]{1000}/;
 /** The program that every environment runs, on both modules. Its `answer` is "FINE" on success. */
 const PROGRAM = `
   const rules = { "*": { a: ["integer", "immutable"] } };
-  const { plain, verdict } = whyreplace.compare('{"a": "1"}', { a: 1 }, { rules });
+  const { verdict, conclusion } = whyreplace.compare('{"a": "1"}', { a: 1 }, { rules, rulesApplied: false });
   const bad = whyreplace.compare("{", "{}").diagnostics.length;
   const plan = whyreplace.review(JSON.stringify([{ address: "a.b", type: "a", old: { x: 1 }, new: { x: 2 } }]));
   const bucket = whyreplace.compare({ bucket: "a" }, { bucket: "b" }, { type: "aws_s3_bucket", facts });
   const decided = small.diff({ a: "1", b: "2" }, { a: small.unknown(), b: 2 }, { rules, oldIs: "inputs" });
   const said = [
-    plain.action, verdict.action, bad, plan.resources[0].verdict.action, bucket.verdict.action,
+    verdict.action, conclusion.normalized.action, bad, plan.resources[0].verdict.action, bucket.verdict.action,
     decided.action, decided.atLeast, decided.typeMismatches[0].path,
   ].join(" ");
   const expected = "replace no-op 1 update replace replace update b";

@@ -275,7 +275,7 @@ describe("--json", () => {
     expect(first.out).toBe(second);
     const report = JSON.parse(first.out) as PlainReport;
     expect(report).toMatchObject({
-      schema: 1,
+      schema: 2,
       format: "terraform-plan",
       summary: { resources: 4 },
       resources: [
@@ -312,7 +312,15 @@ test("--markdown matches toMarkdown, apart from the hint that names a flag", asy
 describe("--rules", () => {
   const verdict = (...files: string[]) => {
     const rules = files.flatMap((file) => ["--rules", file]);
-    const { out, error, code } = run(["old.json", "new.json", "--type", "jobs", "--json", ...rules]);
+    const { out, error, code } = run([
+      "old.json",
+      "new.json",
+      "--type",
+      "jobs",
+      "--json",
+      "--rules-applied",
+      ...rules,
+    ]);
     return [out && JSON.parse(out).verdict.action, error, code];
   };
   const replace = "replace";
@@ -392,7 +400,7 @@ describe("--fail-on", () => {
     [["unknown.json", "--fail-on", "replace"], 1, "replace db.open"],
     [["unknown.json", "--fail-on", "replace", "--json"], 1, "replace db.open"],
     [["old.json", "new.json", "--fail-on", "replace", "--rules", "immutable.json"], 1, "replace"],
-    [["old.json", "new.json", "--fail-on", "any", "--rules", "mutable.json"], 0, ""],
+    [["old.json", "new.json", "--fail-on", "any", "--rules", "mutable.json", "--rules-applied"], 0, ""],
   ])("%j exits with %d", (args, code, said) => {
     const result = run(args);
     const gates = args.filter((_, index) => args[index - 1] === "--fail-on").join(", ");

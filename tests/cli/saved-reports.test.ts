@@ -52,7 +52,7 @@ test.each(["a", "a b", "--stacks a b"])("the gate refuses `%s`", (args) => {
 
 test.each([
   [/is truncated at line \d+, column \d+/, saved.slice(0, 500)],
-  [/Upgrade whyreplace/, saved.replace('"schema": 1', '"schema": 2')],
+  [/Upgrade whyreplace/, saved.replace('"schema": 2', '"schema": 3')],
   [/resources\[0\]\.id must be/, saved.replace('"id": 0', '"id": "x"')],
   [/comparison of two plans/, run("examples/plan.json", "examples/new-plan.json", "--json").stdout],
 ])("reports %s", (error, text) => {

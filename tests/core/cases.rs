@@ -51,6 +51,8 @@ fn options(value: &Value) -> Options {
     let mut fields = value.as_object().cloned().unwrap_or_default();
     // The package passes `"*"` as no mask.
     fields.retain(|name, value| name != "updateMask" || value != "*");
+    // The cases state what the rules decide.
+    fields.insert("rulesApplied".to_owned(), true.into());
     serde_json::from_value(fields.into()).unwrap()
 }
 
@@ -64,7 +66,6 @@ fn group_outcome(group: &Group) -> Value {
         "suggestion": group.suggestion.as_ref().map(suggestion_outcome),
         "sameIf": group.suggestion.as_ref().map(|suggestion| &suggestion.same_if),
         "inside": group.suggestion.as_ref().map(inner_rules),
-        "outcome": group.suggestion.as_ref().map(|suggestion| suggestion.outcome.as_ref().map(|outcome| outcome.action)),
     })
 }
 
@@ -102,9 +103,6 @@ fn outcome(file: &Document, case: NodeId) -> Value {
         outcome["plain"] = json!(resource.plain.action);
         outcome["stated"] = json!(resource.happens);
         outcome["updateBody"] = json!(comparison.update_body());
-        let suggested = comparison.suggested(resource.id).unwrap();
-        outcome["certain"] = json!(suggested.certain.action);
-        outcome["likely"] = json!(suggested.likely.action);
         outcome["counts"] = json!(resource.counts);
         let open = comparison.findings(resource.id).into_iter().filter(is_open);
         outcome["changed"] = open.map(|finding| loose(&finding.path)).collect();

@@ -131,8 +131,7 @@ fn a_list_that_loses_an_unknown_element_is_predicted_to_change() {
     let old = serde_json::json!({ "a": [UNKNOWN, 0, 0, 0, 0], "b": "1" });
     let new = serde_json::json!({ "a": [0, 0, 0, 0], "b": 1 });
     let pair = Pair { old, new, options: Options::default() };
-    let suggested = pair.compare(&Rules::new()).suggested(0).unwrap();
-    assert_eq!([suggested.certain.at_least, suggested.likely.at_least], [Action::Update; 2]);
+    assert_eq!(pair.compare(&Rules::new()).conclusion(0).normalized.at_least, Action::Update);
     pair.suggestions_keep_their_promise(&Rules::new());
 }
 
@@ -184,11 +183,11 @@ proptest! {
     fn outcomes_are_ordered_by_severity(
         old in resource(), new in resource(), costs in rules(COSTS), settling in rules(SETTLING), opening in rules(OPENING), options in options()
     ) {
-        Pair { old, new, options }.suggestions_only_weaken(&costs.into_iter().chain(settling).chain(opening).collect());
+        Pair { old, new, options }.normalizers_only_weaken(&costs.into_iter().chain(settling).chain(opening).collect());
     }
 
     #[test]
-    fn accepted_suggestions_have_the_predicted_outcome(
+    fn accepted_suggestions_keep_their_promise(
         old in resource(), new in resource(), costs in rules(COSTS), settling in rules(SETTLING), options in options()
     ) {
         Pair { old, new, options }.suggestions_keep_their_promise(&joined(&costs, &settling));

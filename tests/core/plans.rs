@@ -80,7 +80,6 @@ fn resource(comparison: &Comparison, resource: &Resource) -> Value {
         "causedBy": resource.caused_by,
         "affects": affected.collect::<Vec<_>>(),
         "findings": findings,
-        "likely": comparison.suggested(resource.id).map(|suggested| suggested.likely.action),
     })
 }
 
@@ -120,8 +119,8 @@ fn shown_secret(file: &Document, case: NodeId, comparison: &Comparison, outcome:
         let findings = comparison.findings(resource.id);
         let details = findings.iter().map(|finding| comparison.detail(finding.id)).collect::<Vec<_>>();
         let others = (comparison.groups(resource.id), comparison.detailed_diff(resource.id));
-        let more = (comparison.affects(resource.id), comparison.suggested(resource.id));
-        format!("{resource:?} {findings:?} {details:?} {others:?} {more:?}")
+        let affects = comparison.affects(resource.id);
+        format!("{resource:?} {findings:?} {details:?} {others:?} {affects:?}")
     });
     let shown: String = resources.chain([outcome.to_string()]).collect();
     let at = file.elements(secrets).find_map(|secret| shown.find(&file.text(secret)))?;

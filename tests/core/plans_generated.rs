@@ -1,13 +1,16 @@
 //! Checks the two plans that were generated for this project with Terraform 1.11.4. One has a different cause for each replacement,
 //! and the other has every kind of change.
 
+use serde_json::{Map, json};
 use std::fs;
 use whyreplace::schema::Cause::{
     self, Case, Empty, Encoding, EndMark, Identity, Layout, LineEnd, Network, NullMissing, OneOrMany, Order,
     Precision, Quantity, Real, RealInNoise, Type,
 };
-use whyreplace::schema::{Action, Certainty, Options, Resource};
+use whyreplace::schema::{Action, Certainty, Grade, Options, Resource};
 use whyreplace::{Comparison, ExtraInputs};
+
+use crate::core_tests::support::accept::accepted;
 
 fn plan(name: &str, rules: Option<&str>) -> Comparison {
     let file = |name: &str| fs::read(format!("tests/plans/generated/{name}.json")).unwrap();
@@ -75,10 +78,14 @@ fn every_replacement_has_its_cause() {
         let causes: Vec<Cause> =
             findings.iter().filter(|finding| finding.forces_replace).map(|finding| finding.cause).collect();
         assert!(!causes.is_empty() && causes.iter().all(|other| *other == cause), "{name}: {causes:?}");
-        let suggested = comparison.suggested(resource.id).unwrap();
-        assert_eq!(suggested.likely.action, likely.unwrap_or(Action::Replace), "{name}");
+        let action_with = |most| {
+            let rules = json!({ &resource.address: accepted(&Map::new(), &findings, most) });
+            let extra = ExtraInputs { rules: Some(rules.to_string().into_bytes()), ..ExtraInputs::default() };
+            named(&comparison.decide(extra, Options::default()), &resource.address).verdict.action
+        };
+        assert_eq!(action_with(Grade::Likely), likely.unwrap_or(Action::Replace), "{name}");
         let certain = if LOSSLESS.contains(&name) { Action::NoOp } else { Action::Replace };
-        assert_eq!(suggested.certain.action, certain, "{name}");
+        assert_eq!(action_with(Grade::Certain), certain, "{name}");
     }
 }
 

@@ -184,7 +184,7 @@ fn verdict(rules: &[u8], old: &Value, new: &Value, old_is: OldIs) -> Action {
         old,
         new,
         Some(rules.to_vec()),
-        Options { old_is: Some(old_is), ..Options::default() },
+        Options { old_is: Some(old_is), rules_applied: true, ..Options::default() },
     );
     comparison.report().resources[0].verdict.action
 }

@@ -8,9 +8,9 @@ use json_diff::json::{Document, Limits, NodeId, read};
 use serde_json::{Map, Value, json};
 use std::fs;
 use whyreplace::Comparison;
-use whyreplace::schema::{Action, Family, Finding, Grade, OldIs, Options};
+use whyreplace::schema::{Action, Family, Grade, OldIs, Options};
 
-use crate::core_tests::support::accept::accept;
+use crate::core_tests::support::accept::accepted;
 
 /// Keywords that require knowledge of the cloud API.
 const ASKED: [&str; 9] =
@@ -71,20 +71,10 @@ impl Input {
                 self.old.clone(),
                 self.new.clone(),
                 rules,
-                Options { old_is: Some(old_is), ..Options::default() },
+                Options { old_is: Some(old_is), rules_applied: true, ..Options::default() },
             ),
         }
     }
-}
-
-/// The rules with everything that findings suggest written into them.
-fn accepted(rules: &Rules, findings: &[Finding]) -> Rules {
-    let mut rules = rules.clone();
-    findings
-        .iter()
-        .filter_map(|finding| finding.suggestion.as_ref())
-        .for_each(|suggestion| accept(&mut rules, suggestion));
-    rules
 }
 
 /// Cases that show no difference without rules: a changed secret mark, or the same file.
@@ -121,15 +111,18 @@ fn suggestions_for_bug_reports() {
         // A write-only value is missing from the state.
         let is_state = rules.values().flat_map(listed).any(|word| word == "write-only");
         let comparison = input.compared(&costs, is_state);
-        let suggested = comparison.suggested(0).unwrap();
+        let findings = comparison.findings(0);
+        let [with_certain, with_likely, with_all] = [Grade::Certain, Grade::Likely, Grade::Ask].map(|most| {
+            input.compared(&accepted(&costs, &findings, most), is_state).report().resources[0].verdict.action
+        });
         let is_expected = |action: Action| json!(action) == expected["action"];
         let (name, about) = (text("name"), text("about"));
         if !about.starts_with("spurious") {
             real += 1;
-            if !is_expected(suggested.certain.action) {
-                stronger.push(format!("{name}: {}", suggested.certain.action.as_str()));
+            if !is_expected(with_certain) {
+                stronger.push(format!("{name}: {}", with_certain.as_str()));
             }
-            if !is_expected(suggested.likely.action) {
+            if !is_expected(with_likely) {
                 hidden.push(format!("{name} {about}: {}", suggested_rules(&comparison)));
             }
             continue;
@@ -142,14 +135,12 @@ fn suggestions_for_bug_reports() {
         }
         let needs_to_ask =
             rules.values().flat_map(listed).any(|word| ASKED.contains(&word.split('(').next().unwrap()));
-        let findings = comparison.findings(0);
-        let with_all = input.compared(&accepted(&costs, &findings), is_state);
         let asks = findings.iter().any(|finding| {
             finding.suggestion.as_ref().is_some_and(|suggestion| suggestion.grade == Grade::Ask)
         });
-        if is_expected(suggested.likely.action) {
+        if is_expected(with_likely) {
             likely += 1;
-        } else if needs_to_ask && asks && is_expected(with_all.report().resources[0].verdict.action) {
+        } else if needs_to_ask && asks && is_expected(with_all) {
             asked += 1;
         } else {
             open.push(format!("{name} {about}: {}", suggested_rules(&comparison)));

@@ -138,8 +138,7 @@ describe("inputs", () => {
       expect(await host.told()).toEqual([
         expect.objectContaining({
           format: "pair",
-          plain: expect.objectContaining({ action: "replace" }),
-          verdict: expect.objectContaining({ action: "no-op" }),
+          verdict: expect.objectContaining({ action: "replace" }),
           counts: expect.objectContaining({ spurious: 2, real: 0 }),
         }),
       ]);

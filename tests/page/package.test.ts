@@ -23,7 +23,7 @@ test.each([
   const action = await inNewTab(`
     const { init, compare } = await import("/index.js");
     await Promise.all([init(${source}), init(${source})]);
-    return compare('{"a": "1"}', '{"a": 1}', { rules: { "*": { a: "integer" } } }).verdict.action;
+    return compare('{"a": "1"}', '{"a": 1}', { rules: { "*": { a: "integer" } }, rulesApplied: true }).verdict.action;
   `);
   expect(action).toBe("no-op");
 });

@@ -42,7 +42,7 @@ describe("a list in another order", () => {
     await shown.page.keyboard.press("o");
     await tabTo(/^Normalize ?: env$/);
     const accepted = await shown.after(() => shown.page.keyboard.press("Enter"));
-    expect([accepted.verdict.action, accepted.plain.action]).toEqual(["update", "replace"]);
+    expect([accepted.conclusion.normalized.action, accepted.verdict.action]).toEqual(["update", "replace"]);
     expect(await shown.actions()).toEqual(["replace", "update"]);
     expect(JSON.parse(await shown.rules())).toEqual({ "*": { env: ["immutable", "keyed(name)"] } });
     expect(await shown.row("env").locator(".class").innerText()).toMatch(/^Equivalent/);

@@ -30,7 +30,7 @@ describe("the topic", () => {
     expect(await shown.actions()).toEqual([...new Set(["replace", action])]);
     expect(await shown.verdictText()).toMatchSnapshot();
     expect(await shown.replaces()).toEqual(replaces);
-    expect(told.plain.action).toBe("replace");
+    expect(told.verdict.action).toBe("replace");
     expect(told.verdict.deleteBeforeReplace).toBe(deletesFirst);
     expect(await shown.page.locator(".stables").innerText()).toMatch(/bootstrap_url, created_at$/);
     if (edit === "retention left out") {

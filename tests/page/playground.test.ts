@@ -167,12 +167,20 @@ describe("with rules-applied", () => {
 
   test("a precomputed, read-only row names its rule, without a worker", async () => {
     const { compare } = await hosts.load();
-    const precomputed = compare(EQUATED.old, EQUATED.new, { rules: EQUATED.rules });
+    const precomputed = compare(EQUATED.old, EQUATED.new, { rules: EQUATED.rules, rulesApplied: true });
     const page = await playground("rules-applied readonly", { ...EQUATED, precomputed });
 
     expect(await actionsIn(page.locator("why-replace"))).toEqual(["no-op"]);
     expect(await page.locator(".rule code").allInnerTexts()).toEqual(["integer"]);
     expect(page.workers()).toEqual([]);
+  });
+
+  test("a precomputed report without the option is analyzed again", async () => {
+    const { compare } = await hosts.load();
+    const precomputed = compare(EQUATED.old, EQUATED.new, { rules: EQUATED.rules });
+    const page = await playground("rules-applied readonly", { ...EQUATED, precomputed });
+
+    await expect.poll(() => actionsIn(page.locator("why-replace"))).toEqual(["no-op"]);
   });
 
   test("the verdict follows the property, which Reset leaves alone", async () => {

@@ -55,7 +55,7 @@ describe.each(RELEASES)("release %s", (release) => {
   });
 
   test("a newer schema is rejected", () => {
-    expect(() => api.toMarkdown({ ...storedPlan(release), schema: 2 })).toThrow(RangeError);
+    expect(() => api.toMarkdown({ ...storedPlan(release), schema: 3 })).toThrow(RangeError);
   });
 
   test("a malformed report names the field", () => {

@@ -16,7 +16,8 @@ function contentOf(report: PlainReport) {
   const objects = "objects" in report ? (report.objects ?? []) : [];
   const compared = objects.length > 0 ? objects.map((object) => object.report as PlainReport) : [report];
   return compared.flatMap(resourcesOf).map(({ verdict, findings }) => ({
-    action: verdict.action,
+    // Two documents open with the verdict that they printed, which pair-text.test.ts checks.
+    action: report.format === "pair" ? undefined : verdict.action,
     findings: findings.map(({ path, old, new: now }) => [path, old?.text, now?.text]),
   }));
 }

@@ -10,7 +10,7 @@ const LOCATION = /^rules\[(".*?")\]\[(".*?")\]: /;
 
 /** The certainty and order of a replacement, if there is one. Uses `compare`, which refuses nothing. */
 export function replacementUnder(old: object, now: object, options: DiffOptions) {
-  const report = compare(old, now, options);
+  const report = compare(old, now, { ...options, rulesApplied: true });
   const { action, atLeast, deleteBeforeReplace } = report.verdict;
   report.dispose();
   return action === "replace" ? { isCertain: atLeast === "replace", deleteBeforeReplace } : undefined;

@@ -2,7 +2,17 @@
 
 use json_diff::path::{Path, PathSyntax};
 use serde_json::{Map, Value, json};
-use whyreplace::schema::Suggestion;
+use whyreplace::schema::{Finding, Grade, Suggestion};
+
+/// The rules with the findings' suggestions up to a grade written into them.
+pub(crate) fn accepted(rules: &Map<String, Value>, findings: &[Finding], most: Grade) -> Map<String, Value> {
+    let mut rules = rules.clone();
+    let suggestions = findings.iter().filter_map(|finding| finding.suggestion.as_ref());
+    for suggestion in suggestions.filter(|suggestion| suggestion.grade <= most) {
+        accept(&mut rules, suggestion);
+    }
+    rules
+}
 
 /// Adds a suggestion to the rules of a type.
 pub(crate) fn accept(rules: &mut Map<String, Value>, suggestion: &Suggestion) {

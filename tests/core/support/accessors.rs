@@ -6,8 +6,8 @@ use whyreplace::schema::UnlistedKind;
 /// An accessor's output, for one resource if it takes one.
 pub type Accessor = fn(&Comparison, u32) -> String;
 
-pub const ACCESSORS: [(&str, Accessor); 50] = [
-    ("decided_outcome", |comparison, _| format!("{:?}", comparison.decided_outcome())),
+pub const ACCESSORS: [(&str, Accessor); 49] = [
+    ("depends_on_rules", |comparison, _| format!("{:?}", comparison.depends_on_rules())),
     ("object_names", |comparison, _| format!("{:?}", comparison.object_names())),
     ("object", |comparison, _| format!("{:?}", comparison.object(0).map(|object| object.findings(0)))),
     ("is_unchanged", |comparison, id| comparison.is_unchanged(id).to_string()),
@@ -22,7 +22,6 @@ pub const ACCESSORS: [(&str, Accessor); 50] = [
     ("top_level_keys", |comparison, _| format!("{:?}", comparison.top_level_keys())),
     ("unchanged_values", |comparison, id| format!("{:?}", comparison.unchanged_values(id))),
     ("keeps_element", |comparison, id| format!("{:?}", comparison.keeps_element(id, &["lines".to_owned()]))),
-    ("suggested", |comparison, id| format!("{:?}", comparison.suggested(id))),
     ("findings", |comparison, id| format!("{:?}", comparison.findings(id))),
     ("main_findings", |comparison, id| format!("{:?}", comparison.main_findings(id))),
     ("rows", |comparison, id| format!("{:?}", comparison.rows(id))),

@@ -6,7 +6,7 @@ use serde_json::{Map, Value, json};
 use whyreplace::schema::{Action, Certainty, Grade, OldIs, Options, Outcome, UnlistedKind};
 use whyreplace::{Comparison, ExtraInputs};
 
-use super::accept::accept;
+use super::accept::{accept, accepted};
 
 pub const SECRET: &str = "[secret]";
 pub const UNKNOWN: &str = signature::UNKNOWNS[0];
@@ -25,7 +25,13 @@ pub struct Pair {
 impl Pair {
     pub fn compare(&self, rules: &Rules) -> Comparison {
         let [old, new] = [&self.old, &self.new].map(|side| side.to_string().into_bytes());
-        whyreplace::compare(old, new, Some(written(rules)), self.options.clone())
+        whyreplace::compare(old, new, Some(written(rules)), self.stated_options())
+    }
+
+    /// With these, the verdict is what the rules decide.
+    fn stated_options(&self) -> Options {
+        let old_is = self.options.old_is.or(Some(OldIs::Inputs));
+        Options { old_is, rules_applied: true, ..self.options.clone() }
     }
 
     /// `None` if the generated rules conflict, so that the comparison is refused.
@@ -75,42 +81,35 @@ impl Pair {
         assert!(self.compare_valid(&misspelled).is_none());
     }
 
-    /// In order of severity: likely ≤ certain ≤ verdict ≤ plain.
-    pub fn suggestions_only_weaken(&self, rules: &Rules) {
+    /// The verdict is no stronger than a strict comparison.
+    pub fn normalizers_only_weaken(&self, rules: &Rules) {
         let Some(comparison) = self.compare_valid(rules) else { return };
-        let suggested = comparison.suggested(0).unwrap();
-        let (certain, likely) = (both(&suggested.certain), both(&suggested.likely));
-        assert_no_stronger(likely, certain);
-        assert_no_stronger(certain, verdict(&comparison));
         self.assert_weakened(verdict(&comparison), both(&comparison.report().resources[0].plain), rules);
     }
 
-    /// Accepted suggestions give their predicted outcome, alone and together.
+    /// Accepted suggestions achieve the verdict after normalizing, and none of them makes the verdict stronger.
     pub fn suggestions_keep_their_promise(&self, rules: &Rules) {
         let Some(comparison) = self.compare_valid(rules) else { return };
-        let suggested = comparison.suggested(0).unwrap();
         let findings = comparison.findings(0);
-        let suggestions: Vec<_> = findings.into_iter().filter_map(|finding| finding.suggestion).collect();
+        let suggestions: Vec<_> = findings.iter().filter_map(|finding| finding.suggestion.as_ref()).collect();
         // A rule cannot be accepted for a key that contains a secret.
         if suggestions.iter().any(|suggestion| suggestion.path.contains("(secret)")) {
             return;
         }
-        for (most, promised) in [(Grade::Certain, suggested.certain), (Grade::Likely, suggested.likely)] {
-            let mut rules = rules.clone();
-            let accepted = suggestions.iter().filter(|suggestion| suggestion.grade <= most);
-            accepted.for_each(|suggestion| accept(&mut rules, suggestion));
-            assert_kept(self.verdict(&rules), both(&promised), &rules);
-        }
+
+        let (achieved, _) = self.verdict(&accepted(rules, &findings, Grade::Likely));
+        let promised = comparison.conclusion(0).normalized.action;
+        assert!(achieved <= promised, "{achieved:?} instead of {promised:?}, with {rules:?}");
+
         let mut rules = rules.clone();
         for suggestion in suggestions {
             let (before, rules_before) = (self.verdict(&rules), rules.clone());
-            accept(&mut rules, &suggestion);
+            accept(&mut rules, suggestion);
             if rules == rules_before {
                 // Differences of one group have one suggestion.
                 continue;
             }
             let after = self.verdict(&rules);
-            assert_kept(after, both(&suggestion.outcome.unwrap()), &rules);
             // Keys meet that differ in letter case once it does not count, and with them values that had nothing to differ from.
             if !has(&rules, "\"keys-case-insensitive") {
                 assert_no_stronger(after, before);
@@ -145,7 +144,7 @@ impl Pair {
             [counts.real - unlisted, counts.spurious, counts.unknown, counts.masked]
         );
         assert!(found("ignored") <= counts.ignored);
-        assert_eq!(verdict.certainty == Certainty::Definite, verdict.action == verdict.at_least);
+        assert!(verdict.certainty == Certainty::Possible || verdict.action == verdict.at_least);
         assert_eq!(verdict.changes, verdict.action != Action::NoOp);
         let listed = |which| comparison.keys(0, which, 0).total;
         assert_eq!(listed(UnlistedKind::Unchanged), counts.unchanged + counts.spelling);
@@ -157,7 +156,7 @@ impl Pair {
     pub fn deciding_again_is_comparing_again(&self, first: &Rules, second: &Rules) {
         let pair = Pair { options: Options::default(), ..self.clone() };
         let again = ExtraInputs { rules: Some(written(second)), ..ExtraInputs::default() };
-        let decided = pair.compare(first).decide(again, self.options.clone());
+        let decided = pair.compare(first).decide(again, self.stated_options());
         let compared = self.compare(second);
         assert_eq!(decided.report(), compared.report());
         assert_eq!(decided.findings(0), compared.findings(0));
@@ -182,23 +181,12 @@ fn written(rules: &Rules) -> Vec<u8> {
 /// The strongest action that an outcome allows, and the weakest.
 type Strength = (Action, Action);
 
-/// What the rules decide, without the doubts that `verdict` adds.
 fn verdict(comparison: &Comparison) -> Strength {
-    both(&comparison.decided_outcome().unwrap())
+    both(&Outcome::from(&comparison.report().resources[0].verdict))
 }
 
 fn both(outcome: &Outcome) -> Strength {
     (outcome.action, outcome.at_least)
-}
-
-/// A prediction must be exact. The result may be better for set elements, which are matched again when rules change, and for
-/// elements with a partial key, whose path matches every element with that part.
-fn assert_kept(outcome: Strength, promised: Strength, rules: &Rules) {
-    if outcome != promised && is_matched_anew(rules) {
-        assert_no_stronger(outcome, promised);
-    } else {
-        assert_eq!(outcome, promised, "with {rules:?}");
-    }
 }
 
 /// Whether a missing number has a default and may change in only one direction, so that the default determines the direction.

@@ -4,7 +4,7 @@ use json_diff::diff::HIDDEN;
 use json_diff::json::{Limits, NodeId, NodeKind, read};
 use json_diff::kinds::Severity;
 use std::collections::BTreeSet;
-use whyreplace::schema::{Affects, Format, Options, Outcome, ReallyChanges, Resource, SuggestedOutcomes};
+use whyreplace::schema::{Affects, Format, Options, Outcome, ReallyChanges, Resource};
 use whyreplace::{Comparison, ExtraInputs};
 
 use super::accessors::ACCESSORS;
@@ -55,9 +55,6 @@ pub fn fault(comparison: &Comparison, text: &str) -> Option<String> {
             if !group.findings.iter().all(|id| ids.contains(id)) {
                 return Some(format!("a group of {} has findings of others", resource.address));
             }
-        }
-        if comparison.suggested(resource.id).is_none() && !findings.is_empty() {
-            return Some(format!("nothing is known of suggestions for {}", resource.address));
         }
         if comparison.is_unchanged(resource.id) && !has_nothing_to_tell(comparison, resource) {
             return Some(format!(
@@ -113,7 +110,6 @@ fn has_nothing_to_tell(comparison: &Comparison, resource: &Resource) -> bool {
             counts,
             ..nothing().into()
         }
-        && comparison.suggested(id) == Some(SuggestedOutcomes { certain: nothing(), likely: nothing() })
         && comparison.really_changes(id) == ReallyChanges::No
         && comparison.affects(id) == Affects::default()
         && comparison.because(id).is_empty()

@@ -5,6 +5,7 @@ import { beforeAll, describe, expect, test } from "vitest";
 import type {
   Comparison,
   Finding,
+  Group,
   Options,
   PlainComparison,
   Plan,
@@ -13,6 +14,7 @@ import type {
   Suggestion,
   WordName,
 } from "whyreplace";
+import { afterAccepting, suggestionsUpTo } from "../../support/accepted.js";
 import { allCases, type Case, normalizerVectors } from "../../support/cases.js";
 import { packed } from "../../support/packed.js";
 import { planOf, replaced } from "../../support/plans.js";
@@ -60,7 +62,7 @@ describe("the normalizer vectors through the packed package", () => {
 
   test("are all of them", () => expect(vectors.length).toBe(346));
   test.each(vectors)("$id", ({ rules, old, now, equal }) => {
-    const action = whyreplace.compare(old, now, { rules }).verdict.action;
+    const action = whyreplace.compare(old, now, { rules, rulesApplied: true }).verdict.action;
     expect(action === "no-op").toBe(equal);
   });
 });
@@ -77,14 +79,16 @@ describe("the corpus through the packed package", () => {
 
 function check(each: Case) {
   // Spurious changes are counted only in plans.
-  const { changed, ...expected } = each.expect;
+  // Only the core has the strict outcome, `plain`.
+  const { changed, plain: _plain, ...expected } = each.expect;
+  const options = optionsOf(each);
   const report =
     each.plan === undefined
-      ? whyreplace.compare(each.old, each.now, optionsOf(each))
-      : whyreplace.review(each.plan, optionsOf(each));
-  const outcome = told(report);
-  report.dispose();
+      ? whyreplace.compare(each.old, each.now, options)
+      : whyreplace.review(each.plan, options);
+  const outcome = told(report, options);
   expect(outcome).toMatchObject(expected);
+  report.dispose();
   if (changed !== undefined) expectChanged(outcome.changed ?? [], changed as string[]);
 }
 
@@ -102,36 +106,57 @@ function loose(path: string): string {
   return path.replaceAll('["', ".").replaceAll('"]', "").replace(/^\.+/, "");
 }
 
-function optionsOf({ options, rules, providerDiff, updateOutputs, remote }: Case): Options {
+/** The cases state what the rules decide. */
+function optionsOf({ plan, options, rules, providerDiff, updateOutputs, remote }: Case): Options {
   const given = Object.entries({ rules, providerDiff, updateOutputs, remote }).filter(
     ([, text]) => text !== undefined,
   );
-  return { ...options, ...Object.fromEntries(given) };
+  return { ...options, ...Object.fromEntries(given), ...(plan === undefined && { rulesApplied: true }) };
 }
 
 /** Every field that a case can assert, in the format of the case files. */
-function told(report: Comparison | Plan) {
-  const resource = "resources" in report ? report.resources[0] : report.format === "pair" && report;
+function told(report: Comparison | Plan, options: Options) {
+  const resourceOf = (each: Comparison | Plan) =>
+    "resources" in each ? each.resources[0] : each.format === "pair" ? each : undefined;
+  const resource = resourceOf(report);
   const start = report.diagnostics[0]?.range?.start;
-  return {
+  const read = {
     format: report.format,
     identical: "identical" in report && report.identical,
     diagnostics: report.diagnostics.map(({ code }) => code),
     messages: report.diagnostics.map(({ message }) => message),
     at: start ? `${start.line}:${start.column}` : null,
-    ...(resource && {
-      ...resource.verdict,
-      plain: resource.plain.action,
-      stated: resource.happens,
-      updateBody: resource.updateBody,
-      certain: resource.suggested.certain.action,
-      likely: resource.suggested.likely.action,
-      counts: resource.counts,
-      changed: resource.findings.filter(isOpen).map(({ path }) => path),
-      findings: resource.findings.map(toldFinding),
-      groups: resource.groups.map((group) => ({ ...group, ...toldSuggestion(group.suggestion) })),
-      detail: report.detail(0),
-    }),
+  };
+  if (resource === undefined) return { ...read, changed: undefined };
+
+  const { findings, groups } = resource;
+  const actionAfter = (accepted: Suggestion[]) =>
+    resourceOf(afterAccepting(report, accepted, options))?.verdict.action;
+  /** Adds the action with this suggestion and all earlier ones accepted. */
+  const withOutcome = (fields: object, { suggestion }: Finding | Group, earlier: readonly Finding[]) => ({
+    ...fields,
+    ...toldSuggestion(suggestion),
+    get outcome() {
+      return suggestion && actionAfter([...suggestionsUpTo("ask", earlier), suggestion]);
+    },
+  });
+
+  return {
+    ...read,
+    ...resource.verdict,
+    stated: resource.happens,
+    updateBody: resource.updateBody,
+    get certain() {
+      return actionAfter(suggestionsUpTo("certain", findings));
+    },
+    get likely() {
+      return actionAfter(suggestionsUpTo("likely", findings));
+    },
+    counts: resource.counts,
+    changed: findings.filter(isOpen).map(({ path }) => path),
+    findings: findings.map((each, index) => withOutcome(toldFinding(each), each, findings.slice(0, index))),
+    groups: groups.map((each) => withOutcome(each, each, [])),
+    detail: report.detail(0),
   };
 }
 
@@ -148,7 +173,6 @@ function toldFinding(finding: Finding) {
     new: text(finding.new),
     remote: text(finding.remote),
     settledBy: finding.settledBy?.text ?? null,
-    ...toldSuggestion(finding.suggestion),
   };
 }
 
@@ -157,7 +181,6 @@ function toldSuggestion(suggestion: Suggestion | null) {
     suggestion: suggestion && `${suggestion.grade} ${suggestion.rule.join(" ")}`,
     sameIf: suggestion?.sameIf ?? null,
     inside: suggestion?.inside.map(({ path, rule }) => `${path}: ${rule.join(", ")}`) ?? null,
-    outcome: suggestion?.outcome?.action ?? null,
   };
 }
 
@@ -506,7 +529,7 @@ describe("reports", () => {
 
   test("are decided again without being read again", () => {
     const first = whyreplace.compare(old, now, { rules: { "*": { a: "immutable" } } });
-    const second = first.decide({ rules: { "*": { a: ["immutable", "integer"] } } });
+    const second = first.decide({ rules: { "*": { a: ["immutable", "integer"] } }, rulesApplied: true });
     expect([first, second].map((report) => report.verdict.action)).toEqual(["replace", "update"]);
     expect(first.findings[0]?.class).toBe("real");
     expect(second.findings[0]?.class).toBe("spurious");
@@ -518,7 +541,7 @@ describe("reports", () => {
       expect(report).toMatchObject({ format: "refused", identical: false, findings: [], groups: [] });
       expect(report.diagnostics[0]).toMatchObject({ severity: "error", document: "old" });
     }
-    for (const name of ["verdict", "plain", "suggested", "conclusion"] as const)
+    for (const name of ["verdict", "conclusion"] as const)
       expect(() => refused[name]).toThrow("see the diagnostics");
     expect([refused.detail(0), refused.keys("unchanged").total]).toEqual([null, 0]);
   });
@@ -668,7 +691,7 @@ describe("reports", () => {
   test("keep their findings as plain data", () => {
     const report = whyreplace.compare(old, now);
     const data = JSON.parse(JSON.stringify(report)) as PlainComparison;
-    expect(data).toMatchObject({ schema: 1, format: "pair", findings: [{ path: "a" }, { path: "b" }] });
+    expect(data).toMatchObject({ schema: 2, format: "pair", findings: [{ path: "a" }, { path: "b" }] });
     expect(structuredClone(report)).toEqual(data);
     expect(Object.keys(data)).toEqual([
       "schema",
@@ -677,12 +700,10 @@ describe("reports", () => {
       "identical",
       "type",
       "happens",
-      "plain",
       "verdict",
       "counts",
       "updateBody",
       "reallyChanges",
-      "suggested",
       "findings",
       "groups",
       "rows",
@@ -761,7 +782,8 @@ describe("rules", () => {
       const action = (pair: [string, string] | null) => {
         // An empty text is a missing value.
         const [a, b] = (pair ?? ["", ""]).map((value) => (value === "" ? "{}" : `{"x": ${value}}`));
-        return whyreplace.compare(a ?? "", b ?? "", { rules: { "*": { x: written } } }).verdict.action;
+        return whyreplace.compare(a ?? "", b ?? "", { rules: { "*": { x: written } }, rulesApplied: true })
+          .verdict.action;
       };
       expect([written, action(equal), action(different)]).toEqual([written, "no-op", "update"]);
     }

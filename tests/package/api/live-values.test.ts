@@ -38,7 +38,11 @@ const replacer: Options["replacer"] = (_, value) =>
   value instanceof Redacted ? secret(value.reveal()) : value;
 
 const pair = (old: unknown, now: unknown, words: Words = "immutable", options: Options = {}) =>
-  compare({ value: old }, { value: now }, { rules: { "*": { value: words } }, ...options });
+  compare(
+    { value: old },
+    { value: now },
+    { rules: { "*": { value: words } }, rulesApplied: true, ...options },
+  );
 
 const warnings = ({ diagnostics }: { diagnostics: Diagnostic[] }) =>
   diagnostics

@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { Options } from "whyreplace";
 import { compare, review, unknown } from "whyreplace";
 import { type DiffOptions, diff } from "whyreplace/diff";
+import { afterAccepting, suggestionsUpTo } from "../../support/accepted.js";
 import { randomResource } from "../../support/random-resources.js";
 import { scaled } from "../../support/sampling.js";
 
@@ -113,7 +114,9 @@ describe("an item in a long list", () => {
   ];
 
   test("that is removed may have been added by the cloud API", () => {
-    expect(compare(long, short).groups).toMatchObject([{ suggestion: { outcome: { action: "no-op" } } }]);
+    const report = compare(long, short);
+    expect(report.groups).toHaveLength(1);
+    expect(afterAccepting(report, suggestionsUpTo("ask", report.groups)).verdict.action).toBe("no-op");
   });
 
   test("that is inserted is one difference, but the engine sees each position", () => {

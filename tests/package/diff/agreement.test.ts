@@ -25,7 +25,7 @@ const EXCEPTIONS = ["__provider", "__defaults", "__internal", "apiVersion"];
 /** Asserts the law, and returns the action or "refused". */
 function agreedAction(old: object, now: object, options: DiffOptions): string {
   const label = JSON.stringify([old, now, options]);
-  const report = compare(old, now, options);
+  const report = compare(old, now, { ...options, rulesApplied: true });
   if (report.format === "refused") {
     report.dispose();
     expect(() => diff(old, now, options), label).toThrow(TypeError);

@@ -46,8 +46,8 @@ describe("secrets", () => {
 
 test("a mismatch in one file does not hide another file's edit", () => {
   const edit = ["--- a/db.yaml", "+++ b/db.yaml", "@@ -1 +1 @@", "-size: 1", "+size: 2"];
-  const { conclusion, suggested } = diff(...GIT, ...RETYPED, ...edit);
-  expect([conclusion.normalized.action, suggested.likely.action]).toEqual(["update", "update"]);
+  const { conclusion } = diff(...GIT, ...RETYPED, ...edit);
+  expect(conclusion.normalized.action).toBe("update");
 });
 
 describe("a change that is not read", () => {

@@ -1,8 +1,9 @@
 // The plans of tests/plans/, read through the packed package as tests/core/plans.rs reads them in the core.
 
 import { describe, expect, test } from "vitest";
-import type { ActionCounts, Because, Finding, Plan, Resource, ShownValue } from "whyreplace";
+import type { ActionCounts, Because, Finding, Options, Plan, Resource, ShownValue } from "whyreplace";
 import * as whyreplace from "whyreplace";
+import { afterAccepting, suggestionsUpTo } from "../../support/accepted.js";
 import { planCases } from "../../support/cases.js";
 
 describe("plans", () => {
@@ -13,10 +14,8 @@ describe("plans", () => {
       const next = report?.decide(options) ?? whyreplace.review(plan, options);
       report?.dispose();
       report = next;
-      const { notes, ...rest } = JSON.parse(JSON.stringify(expected), (name, value) =>
-        name === "fixes" ? value.map(brief) : value,
-      );
-      const { notes: said, ...outcome } = told(report);
+      const { notes, ...rest } = JSON.parse(JSON.stringify(expected), forPackage);
+      const { notes: said, ...outcome } = told(report, options);
       expect(outcome).toMatchObject(rest);
       if (notes !== undefined) expect(said).toContain(notes);
     }
@@ -24,9 +23,16 @@ describe("plans", () => {
   });
 });
 
+/** Only the core has the strict outcome, `plain`. */
+function forPackage(name: string, value: unknown): unknown {
+  if (name === "plain") return undefined;
+  return name === "fixes" ? (value as string[]).map(brief) : value;
+}
+
 /** Every field that a case can assert, in the format of the case files. */
-function told(report: Plan) {
+function told(report: Plan, options: Options) {
   const { format, summary, diagnostics, resources, drift, outputs } = report;
+  const resource = (each: Resource) => toldResource(each, report, options);
   return {
     format,
     stated: counts(summary.happens),
@@ -47,8 +53,8 @@ const counts = (all: ActionCounts) =>
 /** `kind grade`. The core's tests check the details. */
 const brief = (fix: string) => /^[a-z-]+(?: (?:likely|ask))?/.exec(fix)?.[0];
 
-function resource(each: Resource) {
-  const { verdict, happens, because, fixes, plain, affects, findings, suggested, ...rest } = each;
+function toldResource(each: Resource, report: Plan, options: Options) {
+  const { verdict, happens, because, fixes, affects, findings, ...rest } = each;
   return {
     ...rest,
     verdict: verdict.action,
@@ -60,8 +66,10 @@ function resource(each: Resource) {
     stated: happens?.action ?? null,
     statedReasons: happens?.reasons ?? null,
     order: happens?.order ?? null,
-    plain: plain.action,
-    likely: suggested.likely.action,
+    get likely() {
+      const accepted = afterAccepting(report, suggestionsUpTo("likely", findings), options);
+      return [...accepted.resources, ...accepted.outputs].find(({ id }) => id === each.id)?.verdict.action;
+    },
     happens: happens && `${happens.certainty} ${happens.action}`,
     because: because.map(becauseText),
     fixes: fixes.map(({ kind, grade }) => (grade === "certain" ? kind : `${kind} ${grade}`)),
@@ -85,6 +93,5 @@ function finding(each: Finding) {
     new: text(each.new),
     remote: text(each.remote),
     suggestion: suggestion === null ? null : `${suggestion.grade} ${suggestion.rule.join(" ")}`,
-    outcome: suggestion?.outcome?.action ?? null,
   };
 }

@@ -148,7 +148,7 @@ describe("YAML rules", () => {
   const rules = '"*":\n  port: [integer, immutable] # quoted by the API\n';
 
   test("apply to pairs and plans", () => {
-    expect(compare({ port: "1" }, { port: 1 }, { rules })).toMatchObject({
+    expect(compare({ port: "1" }, { port: 1 }, { rules, rulesApplied: true })).toMatchObject({
       verdict: { action: "no-op" },
       diagnostics: [],
     });

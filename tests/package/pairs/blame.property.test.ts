@@ -38,7 +38,8 @@ describe.each(Object.entries(SETTINGS))("in %s", (_, own) => {
     const all = Array.from({ length: scaled(140) }, (_, seed) => {
       const { edits, withEdits } = editedList(seed + 1);
       const [old, now] = [withEdits([]), withEdits(edits)];
-      const actionOf = (document: object) => compare(old, document, { rules }).plain.action;
+      const actionOf = (document: object) =>
+        compare(old, document, { rules, rulesApplied: false }).verdict.action;
       const causes = edits.filter((edit) => actionOf(withEdits([edit])) === "replace");
       return { seed, edits, withEdits, old, now, actionOf, causes, report: compare(old, now, { rules }) };
     });

@@ -77,7 +77,7 @@ test("the rule for an element that the service adds still reports an edit of it"
     compare(live, written, { rules: { "*": keyed } }).findings.at(-1)?.suggestion ?? {};
   const rules = { "*": { ...keyed, [path]: rule } };
 
-  expect(compare(live, written, { rules }).verdict.action).toBe("no-op");
+  expect(compare(live, written, { rules, rulesApplied: true }).verdict.action).toBe("no-op");
   expect(compare(live, members(["backup", "admin"], ["deploy", "write"]), { rules }).verdict.action).toBe(
     "update",
   );

@@ -5,6 +5,7 @@ import { compare, review, toRules } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
 import { withInference } from "#package/facts/fitting-types.js";
 import { differencesIn, supportedSuggestions } from "#package/model/differences.js";
+import { actionWith } from "../../support/accepted.js";
 
 const compared = (key: string, old: string, now: string, options = {}) =>
   compare(`{"${key}": ${old}}`, `{"${key}": ${now}}`, options);
@@ -19,16 +20,17 @@ test.each([
   ['"[1, 2]"', "[1, 3]", "json", '"[1,3]"'],
   ['{"a": 1}', String.raw`"{\"a\": 2}"`, "json", '{"a": 2}'],
 ])("%s to %s stays an edit, and gets %s", (old, now, keyword, applied) => {
-  const report = compared("size", old, now, { rules: { "*": { size: "immutable" } } });
+  const options = { rules: { "*": { size: "immutable" } } };
+  const report = compared("size", old, now, options);
   expect(report.findings).toMatchObject([
     { reallyChanges: "yes", suggestion: { grade: "certain", rule: [keyword], sameIf: null, left: 1 } },
   ]);
-  expect(report.suggested.certain.action).toBe("replace");
+  expect(actionWith("certain", report, options)).toBe("replace");
   expect(report.conclusion.normalized.verdict).toBe("replace");
 
   const rules = toRules(report, supportedSuggestions(differencesIn(report)));
   expect(compared("size", old, now, { rules }).verdict.action).toBe("update");
-  expect(compared("size", applied, now, { rules }).verdict.action).toBe("no-op");
+  expect(compared("size", applied, now, { rules, rulesApplied: true }).verdict.action).toBe("no-op");
 });
 
 test.each([
@@ -52,7 +54,7 @@ test.each([
 ])("%s from %s to %s is a version, so `number` is not suggested", (key, old, now, reallyChanges) => {
   const report = compared(key, old, now, { rules: { "*": { [key]: "immutable" } } });
   expect(report.findings).toMatchObject([{ reallyChanges, suggestion: null }]);
-  expect(report.suggested.likely.action).toBe("replace");
+  expect(report.conclusion.normalized.action).toBe("replace");
 });
 
 test.each([
@@ -62,7 +64,7 @@ test.each([
 ])("%s from %s to %s keeps its rule", (key, old, now, grade) => {
   const report = compared(key, old, now);
   expect(report.findings).toMatchObject([{ suggestion: { grade, rule: ["number"] } }]);
-  expect(report.suggested.likely.action).toBe("no-op");
+  expect(actionWith("likely", report)).toBe("no-op");
 });
 
 test("the rule for one version in a list does not hide an edit of another", () => {

@@ -76,7 +76,10 @@ describe.each(Object.entries(SETTINGS))("in %s", (name, [write, path]) => {
       const all = suggestions.flatMap((each) => [each, ...each.inside]);
       const rules = Object.fromEntries(all.map((each) => [each.path, each.rule]));
 
-      expect(compared(sides, rules).verdict.action, json(rules)).toBe("no-op");
+      expect(
+        compared(sides, rules).decide({ rules: { "*": rules }, rulesApplied: true }).verdict.action,
+        json(rules),
+      ).toBe("no-op");
       expect(mismatchesIn(compared(sides, rules).rows), json(rules)).toHaveLength(1);
       for (const edited of planted({ limit: "77" }))
         expect(compared(edited, rules).verdict.action).toBe("update");

@@ -26,8 +26,8 @@ describe("with a known type, a normalizer does not change the verdict as written
   test("nor does it pass the gate where the tool replaces", () => {
     const options = { type: "aws_sqs_queue", facts, rules: { "*": { name: "case-insensitive" } } };
     const report = compare({ name: "Mail" }, { name: "mail" }, options);
-    expect(report.verdict).toMatchObject({ action: "replace", atLeast: "no-op", replaces: ["name"] });
-    expect([resultOf(report), resultOf(report, "any")]).toEqual(["undecided", "undecided"]);
+    expect(report.verdict).toMatchObject({ action: "replace", replaces: ["name"] });
+    expect([resultOf(report), resultOf(report, "any")]).toEqual(["failed", "failed"]);
   });
 });
 

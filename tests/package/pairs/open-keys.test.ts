@@ -98,10 +98,9 @@ test("open keys count as removed, but do not raise the weakest action", () => {
     compare(LOG_GROUP, { RetentionInDays: 7 }, { ...AS_LOG_GROUP, oldIs }),
   );
 
-  expect(open?.plain).toEqual(removed?.plain);
   expect(open?.verdict).toEqual({ ...removed?.verdict, atLeast: "no-op", certainty: "possible" });
   expect(open?.conclusion).toMatchObject({
-    expected: { verdict: "likely-replace", action: "replace", atLeast: "no-op", certainty: "possible" },
+    expected: { verdict: "likely-replace", action: "replace", atLeast: "no-op" },
     open: { expected: { action: "no-op" }, mayLoseData: true },
     fix: null,
   });
@@ -147,7 +146,9 @@ test("reordered references get a rule that resolves them", () => {
   const suggestion = compare(old, now).groups[0]?.suggestion;
 
   expect(suggestion).toMatchObject({ rule: ["set"], inside: [{ path: "groups[*]", rule: ["ref"] }] });
-  expect(compare(old, now, rules({ groups: "set", "groups[*]": "ref" })).verdict.action).toBe("no-op");
+  expect(
+    compare(old, now, { ...rules({ groups: "set", "groups[*]": "ref" }), rulesApplied: true }).verdict.action,
+  ).toBe("no-op");
   expect(compare(old, now).conclusion.fix).toBeNull();
 });
 

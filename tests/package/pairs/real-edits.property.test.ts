@@ -2,6 +2,7 @@
 
 import { expect, test } from "vitest";
 import { compare } from "whyreplace";
+import { actionWith } from "../../support/accepted.js";
 import { isCommitted, plansIn, readPlan } from "../../support/corpus.js";
 import { scaled } from "../../support/sampling.js";
 import { seeded } from "../../support/seeded.js";
@@ -77,9 +78,9 @@ function hiddenEdits([key, value]: Entry): string[] {
     if (after.startsWith('":')) return [];
 
     const now = before + edited(token) + after;
-    return compare({ [key]: value }, { [key]: now }).findings.flatMap(({ reallyChanges, suggestion }) => {
-      const isHidden =
-        suggestion !== null && suggestion.grade !== "ask" && suggestion.outcome?.action === "no-op";
+    const report = compare({ [key]: value }, { [key]: now });
+    return report.findings.flatMap(({ reallyChanges, suggestion }) => {
+      const isHidden = suggestion !== null && actionWith("likely", report) === "no-op";
       const rule = String(suggestion?.rule);
       const isWrong = (isHidden || reallyChanges === "no") && !BY_DESIGN[rule]?.(before);
       return isWrong ? `${key}: ${value} -> ${now} (${rule})` : [];

@@ -25,7 +25,9 @@ test.each<[object, unknown, string[]]>([
       { cause: "reference", reallyChanges: "unknown", suggestion: { grade: "likely", rule } },
     ]);
     expect(report.conclusion.normalized.action).toBe("update");
-    expect(compared(old, now, { rules: toRules(report, report.findings) }).verdict.action).toBe("no-op");
+    expect(
+      compared(old, now, { rules: toRules(report, report.findings), rulesApplied: true }).verdict.action,
+    ).toBe("no-op");
   }
 });
 

@@ -85,7 +85,11 @@ function remediesFor(keys: readonly Key[], oldIs: Options["oldIs"], hasRules: bo
   const objectOf = (field: keyof Key) => Object.fromEntries(keys.map((key) => [key.name, key[field]]));
   const side = (field: "old" | "now") => JSON.stringify({ label: "pier", ...objectOf(field) });
   const rules = JSON.stringify({ "*": { label: "mutable", ...objectOf("keywords") } });
-  const report = compare(side("old"), side("now"), { ...(oldIs && { oldIs }), ...(hasRules && { rules }) });
+  const report = compare(side("old"), side("now"), {
+    ...(oldIs && { oldIs }),
+    ...(hasRules && { rules }),
+    rulesApplied: false,
+  });
 
   const sections = pairView(report, {}).comparisons[0]?.fix ?? [];
   const inProvider = sections.find(({ isInProvider }) => isInProvider);
@@ -132,7 +136,8 @@ function actionWithRules(remedies: Remedies) {
     rules[path] = [...new Set([rule, rules[path] ?? []].flat())];
 
   const side = (field: "old" | "now") => Object.fromEntries(keys.map((key) => [key.name, key[field]]));
-  return compare(side("old"), side("now"), { rules: JSON.stringify({ "*": rules }) }).verdict.action;
+  return compare(side("old"), side("now"), { rules: JSON.stringify({ "*": rules }), rulesApplied: true })
+    .verdict.action;
 }
 
 /** The keys that still force replacement after normalizing. */

@@ -6,9 +6,7 @@ import { compare, toText } from "whyreplace";
 test("the rule for two single scalars is suggested for the elements", () => {
   const report = compare({ a: "1" }, { a: 1 }, { rules: { "*": { a: ["one-or-many", "immutable"] } } });
 
-  expect(report.findings).toMatchObject([
-    { path: "a", suggestion: { path: "a[*]", rule: ["integer"], outcome: { action: "no-op" } } },
-  ]);
+  expect(report.findings).toMatchObject([{ path: "a", suggestion: { path: "a[*]", rule: ["integer"] } }]);
   expect(toText(report)).toMatchSnapshot();
 });
 

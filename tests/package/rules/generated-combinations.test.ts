@@ -460,7 +460,9 @@ const previewsOf = ({ pairs = [], lives = [] }: Case) => [
 
 test.each(CASES.filter(({ pairs }) => pairs))("the core: $name", (each) => {
   const { oldIs = "inputs", pairs = [] } = each;
-  const verdicts = pairs.map(([old, news]) => compare(old, news, { rules: ruleSetOf(each), oldIs }).verdict);
+  const verdicts = pairs.map(
+    ([old, news]) => compare(old, news, { rules: ruleSetOf(each), oldIs, rulesApplied: true }).verdict,
+  );
   expect(verdicts.map(({ action }) => ACTIONS[action])).toEqual(pairs.map(([, , action]) => action));
 });
 

@@ -35,7 +35,8 @@ interface Case {
 
 function verdictCase(rules: object, options: Options, pairs: Pair[]): Case {
   const text = JSON.stringify({ "*": rules });
-  const compare = ({ old, now }: Pair) => whyreplace.compare(old, now, { ...options, rules: text });
+  const compare = ({ old, now }: Pair) =>
+    whyreplace.compare(old, now, { ...options, rules: text, rulesApplied: true });
   const expected = pairs.map((pair) => {
     const comparison = compare(pair);
     const { changes, replaces, stables, deleteBeforeReplace } = comparison.verdict;

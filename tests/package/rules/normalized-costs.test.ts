@@ -116,8 +116,8 @@ test.each([
 
 test("a prefix of the old version is no decrease, even as written", () => {
   const rules = { "*": { a: ["version-prefix", "increase-only"] } } as const;
-  const report = compare({ a: "8.0.36" }, { a: "8.0" }, { rules });
+  const actionIf = (rulesApplied: boolean) =>
+    compare({ a: "8.0.36" }, { a: "8.0" }, { rules, rulesApplied }).verdict.action;
 
-  expect(report.verdict.action).toBe("no-op");
-  expect(report.conclusion.expected.action).toBe("update");
+  expect([actionIf(true), actionIf(false)]).toEqual(["no-op", "update"]);
 });

@@ -74,7 +74,14 @@ const CASES = Object.entries(CONTEXTS)
     const atTop = placed(pair, [], property, (value) => JSON.parse(JSON.stringify({ [property]: value })));
     const [old, now] = [atTop.old, atTop.now] as [Record<string, unknown>, Record<string, unknown>];
     const rules = { "*": atTop.rules };
-    return { where, property, rules, old, now, action: compare(old, now, { rules }).verdict.action };
+    return {
+      where,
+      property,
+      rules,
+      old,
+      now,
+      action: compare(old, now, { rules, rulesApplied: true }).verdict.action,
+    };
   });
 
 test("the cases have every action", () => {

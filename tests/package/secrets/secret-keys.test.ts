@@ -16,7 +16,7 @@ test.each([
   ["lose one", [user(MEDLAR)], "replace"],
   ["get another key", [user(SLOE), user(MEDLAR)], "replace"],
 ])("if the elements %s, their keys stay hidden", (_, users, action) => {
-  const report = compare(OLD, { users }, { rules });
+  const report = compare(OLD, { users }, { rules, rulesApplied: true });
   const outputs = [JSON.stringify(report), toText(report, { verbose: true }), toMarkdown(report)];
 
   expect(report.verdict.action).toBe(action);

@@ -49,6 +49,7 @@ const READERS: Record<InputName, Reader> = {
   rules: (value, name) => editorText(value, encoded(value, name), name),
   type: readSetting,
   oldIs: readSetting,
+  rulesApplied: readSetting,
   dialect: readSetting,
   options: readOptions,
 };

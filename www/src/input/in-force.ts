@@ -3,10 +3,11 @@
 import type { Context } from "../ui/context.js";
 
 export function optionsInForce({ host, analysis }: Context): string[] {
-  const { oldIs, dialect, options } = host;
+  const { oldIs, rulesApplied, dialect, options } = host;
   const isInForce = {
     "Old is the previous input": oldIs === "inputs",
     "Old is state": oldIs === "state",
+    "provider applies the rules": rulesApplied,
     "Pulumi dialect": dialect === "pulumi",
     "ignored changes": options.ignoreChanges?.length,
     "live state": options.remote,

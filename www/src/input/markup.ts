@@ -10,9 +10,13 @@ const SLOTS = [...DOCUMENTS, "rules"] as const;
 export const ATTRIBUTES: ReadonlyMap<string, InputName> = new Map([
   ...([...SLOTS, "type", "dialect"] as const).map((name) => [name, name] as const),
   ["old-is", "oldIs"],
+  ["rules-applied", "rulesApplied"],
 ]);
 
-type Texts = Partial<Record<InputName, string>>;
+/** A Boolean attribute is true whatever its text is. */
+export const valueOfText = (name: InputName, text: string): string | true => name === "rulesApplied" || text;
+
+type Texts = Partial<Record<InputName, string | true>>;
 
 export interface Markup {
   /** The slots and attributes. */
@@ -28,7 +32,7 @@ export function readMarkup(host: Element): Markup {
   for (const [attribute, name] of ATTRIBUTES) {
     const slot = SLOTS.some((each) => each === name) ? slotText(host, name) : undefined;
     const text = slot ?? host.getAttribute(attribute);
-    if (text !== null) stated[name] = text;
+    if (text !== null) stated[name] = valueOfText(name, text);
   }
 
   const blocks = blocksIn(host);

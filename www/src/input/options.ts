@@ -13,6 +13,8 @@ import { textField } from "./field.js";
 /** A provider schema can produce thousands of diagnostics. */
 const MAX_FILE_NOTES = 5;
 
+export const RULES_APPLIED = "The provider applies the rules";
+
 const DIALECTS = { json: "JSON: null differs from missing", pulumi: "Pulumi: null equals missing" };
 /** The page never guesses this, because a wrong guess hides a removed key. */
 const OLD_IS = {
@@ -84,9 +86,11 @@ function pairSettings(input: InputController): View {
   );
   const dialect = select("dialect", DIALECTS, host.dialect, (dialect) => input.edit({ dialect }));
   const setFacts = (isOn: boolean) => input.edit(withOption(input, "providerFacts", isOn ? "" : false));
+  const setApplied = (rulesApplied: boolean) => input.edit({ rulesApplied });
   const inferAgain = () => input.edit(withOption(input, "typeInference", ""));
 
   return html`<div>
+    ${checkbox("rules-applied", RULES_APPLIED, host.rulesApplied, setApplied)}
     ${checkbox("facts", "Use provider facts for the resource type", host.options.providerFacts !== false, setFacts)}
     ${showIf(host.options.typeInference === false, button("Infer the type again", inferAgain))}
     ${setting("oldIs", "Old is", oldIs)} ${setting("dialect", "Dialect", dialect)}

@@ -20,10 +20,18 @@ export interface SettingsScope {
   readonly ended?: Partial<SettingValues> | undefined;
 }
 
-export const settingValues = ({ rules, type, oldIs, dialect, options }: Inputs): SettingValues => ({
+export const settingValues = ({
   rules,
   type,
   oldIs,
+  rulesApplied,
+  dialect,
+  options,
+}: Inputs): SettingValues => ({
+  rules,
+  type,
+  oldIs,
+  rulesApplied,
   dialect,
   options,
 });

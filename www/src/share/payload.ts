@@ -11,7 +11,7 @@ export const MAX_SHARED_BYTES = 16e6;
 export async function sharedInputs(inputs: Inputs): Promise<Shared | undefined> {
   if (inputSize(inputs) > MAX_SHARED_BYTES) return undefined;
   const read = (source: Source) => readText(source, MAX_SHARED_BYTES);
-  const { type, rules, oldIs, dialect, ...options } = settingsOf(inputs);
+  const { type, rules, oldIs, rulesApplied, dialect, ...options } = settingsOf(inputs);
   try {
     if (!isEmpty(inputs.plan)) return { plan: await read(inputs.plan), ...(rules !== NO_RULES && { rules }) };
     return {
@@ -20,6 +20,7 @@ export async function sharedInputs(inputs: Inputs): Promise<Shared | undefined> 
       ...(rules !== NO_RULES && { rules }),
       ...(type !== undefined && { type }),
       ...(oldIs !== undefined && { oldIs }),
+      ...(rulesApplied && { rulesApplied }),
       ...(dialect !== "json" && { dialect }),
       ...(Object.keys(options).length > 0 && { options }),
     };

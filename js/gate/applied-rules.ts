@@ -1,0 +1,53 @@
+// Says what `rulesApplied` would change in a gate on two documents, by deciding the gate again with that option.
+//
+//   As written   With the rules applied   Result
+//   stops        passes                   It stops, and a warning names the option.
+//   passes       stops                    Undecided, if the option was omitted. `update` would miss a replacement that the rules make an update.
+
+import { dependsOnOmittedOption, optionsOf } from "../bridge/source.js";
+import type { GateWarning } from "../model/gate.js";
+import { objectsOf } from "../model/line-diff.js";
+import type { Comparison } from "../model/report.js";
+import type { GateDecision } from "./evaluate.js";
+import { type GateRequest, reason } from "./obstacles.js";
+
+type Evaluate = (report: Comparison, request: GateRequest) => GateDecision;
+
+export function evaluateBothWays(report: Comparison, request: GateRequest, evaluate: Evaluate): GateDecision {
+  const written = evaluate(report, request);
+  const passes = written.result === "passed";
+  const mayDiffer = partsOf(report).some(passes ? dependsOnOmittedOption : disregardsRules);
+  if (!mayDiffer || passesWithAppliedRules(report, request, evaluate) === passes) return written;
+
+  const [gate, option] = [request.name("failOn"), request.name("rulesApplied")];
+  if (passes) {
+    const message = `${gate} cannot decide, because your rules change the action. If the provider applies them, pass ${option}.`;
+    return { ...written, result: "undecided", reasons: [reason("unknown-cost", message)] };
+  }
+
+  const warning: GateWarning = {
+    code: "unapplied-rules",
+    message: `The gate would pass with ${option}. Use that option only if the provider applies your rules.`,
+  };
+  return { ...written, warnings: [...written.warnings, warning] };
+}
+
+function partsOf(report: Comparison): Comparison[] {
+  if (report.format === "refused") return [];
+  return report.objects ? objectsOf(report).map((object) => object.report as Comparison) : [report];
+}
+
+/** The option has no effect where provider facts apply. */
+function disregardsRules(part: Comparison): boolean {
+  const { rules, rulesApplied } = optionsOf(part);
+  return rules !== undefined && !rulesApplied && part.coverage.source === null;
+}
+
+function passesWithAppliedRules(report: Comparison, request: GateRequest, evaluate: Evaluate): boolean {
+  const applied = report.decide({ ...optionsOf(report), rulesApplied: true });
+  try {
+    return evaluate(applied, request).result === "passed";
+  } finally {
+    applied.dispose();
+  }
+}
