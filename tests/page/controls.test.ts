@@ -19,7 +19,10 @@ const CONTROLS: Record<string, () => Promise<unknown>> = {
   "a key's menu": () => shown.classify("lanes", "immutable"),
   "a named element's menu": () => shown.classify("env[0].value", "immutable"),
   "a menu inside a string": () => shown.classify("retry.limit", "immutable"),
-  "the menu of a key that only Old has": () => shown.mutability("uid").selectOption("immutable"),
+  "the menu of a key that only Old has": async () => {
+    await shown.openKey("uid");
+    await shown.mutability("uid").selectOption("immutable");
+  },
   "the remedy": () => click(/^Try /),
 };
 

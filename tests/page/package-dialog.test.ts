@@ -23,6 +23,7 @@ test("Generate diff() opens on the module and its result", { tags: "journey" }, 
     config: { name: "jobs", max_bytes: -1, storage: "file", sealed: false },
   };
   await compare(response, { name: "jobs", max_bytes: 0 }, { name: "immutable" });
+  await shown.openKey("storage");
   await shown.after(() => shown.mutability("storage").selectOption("immutable"));
   await shown.after(() => shown.ifOmitted("storage").selectOption("always"));
   await shown.after(() => button("The service sets it").click());
