@@ -4,10 +4,10 @@
 //
 // A false refusal blocks a deployment, so this covers a subset of crates/resource-diff/src/mistakes/dead_rules.rs.
 
-import { firstSegments } from "../text/path-syntax.js";
+import { firstSegments, segmentsOf } from "../text/path-syntax.js";
 import { childrenOf } from "./implemented.js";
 import type { Material } from "./material.js";
-import { ANY, ELEMENT, isKey, type PatternStep, SOME_KEYS, stepsOf } from "./pattern.js";
+import { ANY, ELEMENT, isKey, type PatternStep, SOME_KEYS } from "./pattern.js";
 import { forcesReplace, isWildcard, mayCover, type NormalizerPlan, type RuleNode } from "./plan.js";
 import { isOneOf, type PatternRule, patternRule } from "./terms.js";
 
@@ -49,7 +49,7 @@ function shapesFor(
     const [outer, inner] = [steps.slice(0, index + 1), steps.slice(index + 1)];
     if (rules.some((rule) => givesOwnCost(rule, outer))) continue;
 
-    const value = firstSegments(path, stepsOf(path).length - inner.length);
+    const value = firstSegments(path, segmentsOf(path).length - inner.length);
     shapes.push([outer.map(stepValue), shapeFor(inner[0]), value, path]);
   }
   return shapes;

@@ -1,38 +1,35 @@
-// Parses rule keywords and their arguments.
+// Adapts the core's rules and keywords to the runtime's functions.
 
-import { CATALOGUE } from "../generated/catalogue.js";
-import type { WordDescription } from "../generated/types.js";
-import type { PatternStep } from "./pattern.js";
-import type { WrittenRule } from "./rules.js";
+import type { AppliedRule, AppliedTerm } from "../bridge/applied-rules.js";
 
 /** A keyword and its arguments. */
-export interface Term extends Pick<WordDescription, "name" | "kind"> {
+export interface Term extends Pick<AppliedTerm, "name" | "kind" | "written"> {
   /** The resource options `ignoreChanges` and `replaceOnChanges` are keywords of their own family. */
-  family: WordDescription["family"] | "option";
+  family: AppliedTerm["family"] | "option";
   arguments: readonly unknown[];
-  /** The keyword's source text. */
-  written: string;
   /** Only for a scope keyword: the normalizers before it in its rule, which its arguments pass through. */
   earlier?: readonly Term[];
 }
 
 /** A path pattern and its keywords. */
-export interface PatternRule extends Pick<WrittenRule, "isFallback"> {
-  /** The pattern as it is written. */
-  path: string;
-  steps: readonly PatternStep[];
+export interface PatternRule extends Omit<AppliedRule, "terms"> {
   terms: readonly Term[];
 }
 
 export const isOneOf =
   (...names: string[]) =>
-  ({ name }: Term) =>
+  ({ name }: Pick<Term, "name">) =>
     names.includes(name);
 
-export const patternRule = ({ words, ...rule }: WrittenRule): PatternRule => ({
+export const patternRule = ({ terms, ...rule }: AppliedRule): PatternRule => ({
   ...rule,
   // Drop `secret`, which only affects display and needs no generated code.
-  terms: withFilledEmpties(words.map(termOf).filter(({ name }) => name !== "secret")).map(withEarlier),
+  terms: withFilledEmpties(terms.filter(({ name }) => name !== "secret").map(termOf)).map(withEarlier),
+});
+
+const termOf = (term: AppliedTerm): Term => ({
+  ...term,
+  arguments: term.arguments.map((json) => JSON.parse(json)),
 });
 
 function withEarlier(term: Term, index: number, terms: readonly Term[]): Term {
@@ -56,22 +53,4 @@ function withFilledEmpties(terms: readonly Term[]): readonly Term[] {
   return terms
     .filter((_, index) => index !== first)
     .map((term) => (term.name === "default" ? { ...term, name: "default-of-empty" } : term));
-}
-
-/** A quoted string or a bare argument. */
-const ARGUMENT = /"(?:[^"\\]|\\.)*"|[^\s,"][^,"]*/gs;
-
-function termOf(written: string): Term {
-  const [, name = "", inBrackets = ""] = /^([\w-]+)\s*(?:\((.*)\))?$/s.exec(written) ?? [];
-  const { family = "cost", kind = null } = CATALOGUE.find((word) => word.name === name) ?? {};
-  return { name, family, kind, arguments: (inBrackets.match(ARGUMENT) ?? []).map(argumentOf), written };
-}
-
-/** Parses a JSON scalar or bare word. For `unit=s`, returns the value. */
-function argumentOf(text: string): unknown {
-  try {
-    return JSON.parse(text) as unknown;
-  } catch {
-    return text.slice(text.indexOf("=") + 1).trim();
-  }
 }

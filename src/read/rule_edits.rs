@@ -3,7 +3,6 @@
 
 use super::parsing;
 use crate::schema::Family;
-use crate::secrets::{Redact, Redaction};
 use indexmap::IndexMap;
 use json_diff::diagnostic::Span;
 use json_diff::json::{Document, Limits, Member, NodeId, NodeKind};
@@ -408,13 +407,6 @@ impl RuleSetText {
 /// Formats a rule's value.
 fn written(words: &[&str]) -> String {
     if let [word] = words { (*word).to_owned() } else { format!("[{}]", words.join(", ")) }
-}
-
-impl Redact for WrittenRule {
-    fn redact(&mut self, redaction: &Redaction) {
-        let WrittenRule { path, words: _ } = self;
-        path.redact(redaction);
-    }
 }
 
 #[cfg(test)]

@@ -6,6 +6,7 @@ import { isUnaligned } from "../../model/conclusion.js";
 import type { Comparison } from "../../model/report.js";
 import { type Material, materialOf } from "../material.js";
 import { documentsOf } from "../sample.js";
+import { isOneOf } from "../terms.js";
 import { type Unwrapped, unwrappedInputs } from "../wrappers.js";
 import { packageRules } from "./rules.js";
 import { type PackageModule, packageSource } from "./source.js";
@@ -68,7 +69,9 @@ export function packageExport(
 function isResponse({ options, rules, wrappers }: Material, { hasQuestion }: ShownVerdict): boolean {
   if (options.oldIs !== undefined) return options.oldIs === "state";
 
-  const hasWriteOnly = rules.some(({ words, isFallback }) => !isFallback && words.includes("write-only"));
+  const hasWriteOnly = rules.some(
+    ({ terms, isFallback }) => !isFallback && terms.some(isOneOf("write-only")),
+  );
   return hasQuestion || hasWriteOnly || String(wrappers.inputs) !== String(wrappers.response);
 }
 

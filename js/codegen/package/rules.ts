@@ -6,42 +6,43 @@
 //
 // On inputs, that `computed` would hide a removal, and that `write-only` would hide drift.
 
+import type { AppliedRule, AppliedTerm } from "../../bridge/applied-rules.js";
 import { segmentsOf } from "../../text/path-syntax.js";
 import { ANY, ELEMENT, isKey, type PatternStep, SOME_ELEMENTS } from "../pattern.js";
 import { forcesReplace, isWildcard } from "../plan.js";
-import type { WrittenRule } from "../rules.js";
-import { isOneOf, patternRule } from "../terms.js";
+import { isOneOf } from "../terms.js";
 import type { Unwrapped } from "../wrappers.js";
 
 /** Maps each path to its keywords. `all` must start with the rules that take precedence. */
-export function packageRules(all: readonly WrittenRule[], sides: Unwrapped): Map<string, readonly string[]> {
+export function packageRules(all: readonly AppliedRule[], sides: Unwrapped): Map<string, readonly string[]> {
   const rules = onePerPath(all);
   const entries = rules.map((rule) => [rule.path, keptWords(rule, rules, sides)] as const);
   return new Map(entries.filter(([, words]) => words.length > 0));
 }
 
 /** An object has one entry for a path. As in the engine, the first rule for it wins in each family. */
-function onePerPath(all: readonly WrittenRule[]): WrittenRule[] {
-  const byPath = new Map<string, WrittenRule>();
+function onePerPath(all: readonly AppliedRule[]): AppliedRule[] {
+  const byPath = new Map<string, AppliedRule>();
   for (const rule of all) {
     const path = unwrappedPath(rule);
-    const earlier = byPath.get(path)?.words ?? [];
-    const families = earlier.map((word) => termsOf([word])[0]?.family);
+    const earlier = byPath.get(path)?.terms ?? [];
+    const families = earlier.map(familyOf);
     // `diff` refuses a cost beside `ignore`. Only a rule below could still inherit it.
-    const isBelow = ({ steps }: WrittenRule) =>
+    const isBelow = ({ steps }: AppliedRule) =>
       steps.length > rule.steps.length && mayOverlap(steps, rule.steps);
-    if (termsOf(earlier).some(isOneOf("ignore")) && !all.some(isBelow)) families.push("cost");
+    if (earlier.some(isOneOf("ignore")) && !all.some(isBelow)) families.push("cost");
 
-    const added = rule.words.filter((word) => !families.includes(termsOf([word])[0]?.family));
-    byPath.set(path, { path, steps: rule.steps, words: [...earlier, ...added] });
+    const added = rule.terms.filter((term) => !families.includes(familyOf(term)));
+    byPath.set(path, { path, steps: rule.steps, terms: [...earlier, ...added] });
   }
   return [...byPath.values()];
 }
 
-const termsOf = (words: readonly string[]) => patternRule({ path: "", steps: [], words }).terms;
+/** `secret` neither overrides a scope keyword nor yields to one. */
+const familyOf = ({ name, family }: AppliedTerm): string => (name === "secret" ? name : family);
 
 /** The copy of a rule for an unwrapped document has fewer steps than its path. */
-function unwrappedPath({ path, steps }: WrittenRule): string {
+function unwrappedPath({ path, steps }: AppliedRule): string {
   const segments = segmentsOf(path);
   return (
     segments
@@ -52,11 +53,12 @@ function unwrappedPath({ path, steps }: WrittenRule): string {
 }
 
 function keptWords(
-  rule: WrittenRule,
-  all: readonly WrittenRule[],
+  rule: AppliedRule,
+  all: readonly AppliedRule[],
   { old, now }: Unwrapped,
 ): readonly string[] {
-  const { steps, words } = rule;
+  const { steps } = rule;
+  const words = rule.terms.map(({ written }) => written);
   const isNullInNew = valuesAt(now, steps).includes(null);
   const needsComputed = words.includes("stable") || isNullInNew || needsOwnScope(rule, all);
   const isReturned = valuesAt(old, steps).some((value) => value !== null);
@@ -69,14 +71,14 @@ function keptWords(
 }
 
 /** Whether `computed` must stay. Without it, omitting the key could force replacement, or the key would inherit `ignore`. */
-function needsOwnScope(rule: WrittenRule, all: readonly WrittenRule[]): boolean {
-  const hasOwnCost = termsOf(rule.words).some(({ family }) => family === "cost");
+function needsOwnScope(rule: AppliedRule, all: readonly AppliedRule[]): boolean {
+  const hasOwnCost = rule.terms.some(({ family }) => family === "cost");
   const isIgnoring = isOneOf("ignore", "ignore-local", "ignore-remote");
 
   return all.some((other) => {
     if (!mayOverlap(rule.steps, other.steps)) return false;
 
-    const terms = termsOf(other.words);
+    const { terms } = other;
     const isAbove = other !== rule && other.steps.length <= rule.steps.length;
     return (terms.some(forcesReplace) && !(isAbove && hasOwnCost)) || (isAbove && terms.some(isIgnoring));
   });

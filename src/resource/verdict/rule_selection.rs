@@ -27,9 +27,8 @@ pub struct PairRules {
     pub unused_types: Option<Problem>,
     borrowed: Vec<Rc<Rule>>,
     problems: Vec<Problem>,
-    /// The refused rules of all types.
-    refused: Vec<Problem>,
-    source: Source,
+    read: Rc<ReadRules>,
+    subject: RuleSubject,
 }
 
 impl PairRules {
@@ -43,7 +42,7 @@ impl PairRules {
             let RuleCache { by_text, size } = cache;
             let (read, compiled) = by_text.entry(text).or_insert_with_key(|text| {
                 *size += text.len();
-                (ReadRules::new(text.clone()), BTreeMap::new())
+                (Rc::new(ReadRules::new(text.clone())), BTreeMap::new())
             });
             Rc::clone(compiled.entry(subject()).or_insert_with_key(|subject| {
                 let of_type = PairRules::compile(read, subject);
@@ -53,8 +52,8 @@ impl PairRules {
         })
     }
 
-    fn compile(read: &ReadRules, subject: &RuleSubject) -> PairRules {
-        let ReadRules { set, source, problems, .. } = read;
+    fn compile(read: &Rc<ReadRules>, subject: &RuleSubject) -> PairRules {
+        let ReadRules { set, problems, .. } = &**read;
         let SelectedRules { mut rules, problems: own, borrowed, unused_types } = subject.select(set);
         let problems: Vec<Problem> = problems.iter().cloned().chain(own).collect();
         rules.record_errors(problems.iter().chain(&check(&rules)));
@@ -63,9 +62,14 @@ impl PairRules {
             unused_types,
             borrowed,
             problems,
-            refused: read.refused().to_vec(),
-            source: source.clone(),
+            read: Rc::clone(read),
+            subject: subject.clone(),
         }
+    }
+
+    /// See [`RuleSubject::for_provider`].
+    pub fn for_provider(&self) -> Rules {
+        self.subject.for_provider(&self.read.set)
     }
 
     /// Whether a rule was written under another name, or may be a copy of one that was.
@@ -82,10 +86,10 @@ impl PairRules {
     ) -> Vec<Diagnostic> {
         let mut problems = self.problems.clone();
         problems.extend(check(rules));
-        add_new(&mut problems, &self.refused);
+        add_new(&mut problems, self.read.refused());
         problems.extend(first_of(mistakes.into_iter(), "rules look mistaken."));
         problems.extend(first_of(unused.into_iter(), "patterns match nothing."));
-        diagnostics(problems, Input::Rules, &self.source)
+        diagnostics(problems, Input::Rules, &self.read.source)
     }
 }
 
@@ -220,7 +224,7 @@ type CompiledTypes = BTreeMap<RuleSubject, Rc<PairRules>>;
 /// Recent rule sets, each compiled for the types that it was used with.
 #[derive(Default)]
 struct RuleCache {
-    by_text: BTreeMap<Vec<u8>, (ReadRules, CompiledTypes)>,
+    by_text: BTreeMap<Vec<u8>, (Rc<ReadRules>, CompiledTypes)>,
     size: usize,
 }
 

@@ -21,16 +21,14 @@ const SECRET: Word = Word::Scope(Scope::Secret);
 /// Types such as `kubernetes:apps/v1:Deployment`.
 pub type TypeTokens = Rc<[String]>;
 
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RuleSubject {
     /// The `type` option names it.
     Given(String),
+    #[default]
     Unstated,
     /// One manifest, with the types of all objects in its input.
-    Manifest {
-        own: TypeTokens,
-        all: TypeTokens,
-    },
+    Manifest { own: TypeTokens, all: TypeTokens },
     /// A whole input whose manifests are compared one by one.
     Manifests(TypeTokens),
 }
@@ -47,17 +45,35 @@ pub struct SelectedRules {
 
 impl RuleSubject {
     pub fn select(&self, set: &RuleTable) -> SelectedRules {
-        let (rules, problems) = match self {
-            Self::Given(name) => compile(set, Some(name)),
-            Self::Unstated => compile(set, None),
-            Self::Manifest { own, .. } => rules_under(set, &names_of(set, None, own)),
-            Self::Manifests(_) => rules_under(set, &[]),
-        };
+        let (rules, problems) = self.own_rules(set);
 
         let unused = self.unused_names(set);
         let borrowed = self.borrowed_rules(set, &unused);
         let rules = if borrowed.is_empty() { rules } else { rules.overridden_by(borrowed.clone()) };
         SelectedRules { rules, problems, borrowed, unused_types: unused_warning(set, &unused) }
+    }
+
+    /// The rules that a generated provider implements. It serves one type, so it takes a rule set's only type whole, and
+    /// borrows nothing from any other.
+    pub fn for_provider(&self, set: &RuleTable) -> Rules {
+        match (self, only_type(set)) {
+            (Self::Manifest { .. } | Self::Manifests(_), Some(only)) => rules_under(set, &[only]).0,
+            (Self::Manifests(all), None) => {
+                let mut common = names_of(set, None, all);
+                common.retain(|name| all.iter().all(|r#type| type_names(set, r#type).contains(name)));
+                rules_under(set, &common).0
+            }
+            _ => self.own_rules(set).0,
+        }
+    }
+
+    fn own_rules(&self, set: &RuleTable) -> (Rules, Vec<Problem>) {
+        match self {
+            Self::Given(name) => compile(set, Some(name)),
+            Self::Unstated => compile(set, None),
+            Self::Manifest { own, .. } => rules_under(set, &names_of(set, None, own)),
+            Self::Manifests(_) => rules_under(set, &[]),
+        }
     }
 
     fn borrowed_rules(&self, set: &RuleTable, unused: &[&str]) -> Vec<Rc<Rule>> {

@@ -16,7 +16,11 @@ pub const ACCESSORS: [(&str, Accessor); 49] = [
     ("diagnostics", |comparison, _| format!("{:?}", comparison.diagnostics())),
     ("coverage", |comparison, id| format!("{:?}", comparison.coverage(id))),
     ("conclusion", |comparison, id| format!("{:?}", comparison.conclusion(id))),
-    ("fact_rules", |comparison, _| format!("{:?}", comparison.fact_rules())),
+    // The user's own rules are returned as they are written.
+    ("applied_rules", |comparison, _| {
+        let rules = comparison.applied_rules().rules;
+        format!("{:?}", Vec::from_iter(rules.iter().filter(|rule| rule.is_fallback)))
+    }),
     ("classify_sample", |comparison, _| format!("{:?}", comparison.classify_sample())),
     ("sole_document", |comparison, _| format!("{:?}", comparison.sole_document())),
     ("top_level_keys", |comparison, _| format!("{:?}", comparison.top_level_keys())),

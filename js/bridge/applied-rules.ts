@@ -1,0 +1,58 @@
+// Reads the rules that a generated provider implements. See src/pair/review/applied_rules.rs.
+
+import type { WordDescription } from "../generated/types.js";
+import type { RuleSet } from "../model/options.js";
+import type { Comparison } from "../model/report.js";
+import { encoded } from "./documents.js";
+import { buffer, call } from "./module.js";
+import { handleOf } from "./source.js";
+
+/** Keys start with a dot, and numbers are list indexes. `[?]` and `?` stand for `[name="PORT"]` and `["aws:*"]`. */
+export type PatternStep = `.${string}` | number | "[*]" | "*" | "[?]" | "?";
+
+export interface AppliedTerm extends Pick<WordDescription, "name" | "family" | "kind"> {
+  /** Each is JSON text. */
+  arguments: readonly string[];
+  /** The keyword's source text. */
+  written: string;
+}
+
+export interface AppliedRule {
+  path: string;
+  /** The copy of a rule for an unwrapped document lacks the steps of the wrapper, which `path` has. */
+  steps: readonly PatternStep[];
+  terms: readonly AppliedTerm[];
+  /** Whether it is not the user's, but comes from provider facts or the core. */
+  isFallback?: boolean;
+}
+
+export interface OptionPattern {
+  path: string;
+  /** Null if the path is invalid. */
+  steps: readonly PatternStep[] | null;
+}
+
+export interface AppliedRules {
+  /** In each family of keywords, the first rule that ends at a path wins. */
+  rules: AppliedRule[];
+  /** The provider and version whose facts are among the rules. */
+  factSource: string | null;
+  ignoreChanges: OptionPattern[];
+  replaceOnChanges: OptionPattern[];
+  /** The path to the resource in each document. */
+  oldRoot: PatternStep[];
+  newRoot: PatternStep[];
+}
+
+export const appliedRulesOf = (comparison: Comparison): AppliedRules =>
+  handleOf(comparison).use((held) => held.appliedRules()) as AppliedRules;
+
+/** @throws TypeError if the rules cover several types. */
+export function appliedRulesIn(rules: RuleSet | string | Uint8Array): AppliedRules {
+  const text = encoded(rules, "rules");
+  const result = call(
+    (module) => module.appliedRules(buffer(text)) as { Ok: AppliedRules } | { Err: string },
+  );
+  if ("Err" in result) throw new TypeError(result.Err);
+  return result.Ok;
+}
