@@ -1,8 +1,9 @@
 // Converts a planned tree back to rules, so that the core can judge two documents as generated code does.
 
 import type { PathStep } from "../generated/types.js";
+import { SOME_ELEMENTS } from "./pattern.js";
 import type { RuleNode } from "./plan.js";
-import { isOneOf, type Term } from "./terms.js";
+import { isOneOf, type PatternRule, type Term } from "./terms.js";
 
 type PathKeywords = [path: string, keywords: string[]];
 
@@ -18,15 +19,21 @@ function ruleSetText(entries: readonly PathKeywords[]): string {
   return `{"*":{${members.join()}}}`;
 }
 
-function rulesBelow(node: RuleNode, path: string, keepsInputs: boolean): PathKeywords[] {
+function rulesBelow(node: RuleNode, path: string, keepsInputs: boolean, isSelected = false): PathKeywords[] {
   if (keepsInputs && [node, node.each].some((each) => each?.scope?.some(isOneOf("write-only")))) {
     return [[path || "*", ["ignore"]]];
   }
 
-  const own = rulesOf(node).map((keywords): PathKeywords => [path || "*", keywords]);
+  // Under a selector, a cost for all elements would also count when that element comes or goes.
+  const isForAll = (rule: PatternRule) => !rule.steps.includes(SOME_ELEMENTS);
+  const repeatsCost = isSelected && node.costRules.length > 0 && node.costRules.every(isForAll);
+  const own = rulesOf(repeatsCost ? { ...node, cost: null } : node).map(
+    (keywords): PathKeywords => [path || "*", keywords],
+  );
   const isOpaque = node.equality.some(isOneOf("json"));
+  const selected = new Set(node.named.values());
   const below = childrenOf(node).flatMap(([segment, child]) =>
-    rulesBelow(child, path + segment, keepsInputs && !isOpaque),
+    rulesBelow(child, path + segment, keepsInputs && !isOpaque, isSelected || selected.has(child)),
   );
   return [...own, ...below];
 }

@@ -236,6 +236,17 @@ Setting or removing a block or element also counts as adding or removing each of
 replacement, unless its own scope or default makes that no change. `allow-extra` does not prevent this, nor does an inherited
 `computed`, `backend-default` or `write-only`.
 
+In a `keyed` list, the cost of the key says whether elements come and go in place. Beside `"disks": "keyed(name)"` and
+`"disks[*].kind": "immutable"`, editing a disk's `kind` always replaces:
+
+| Further rule | Adding or removing a disk |
+|---|---|
+| `"disks[*].name": "mutable"` | Updates. With several keys, each needs the rule. An inherited `mutable` does not count. |
+| `immutable` on `disks[*].name` or `disks` | Replaces |
+| None | `diff` and generated code throw, unless another change replaces. A report predicts a replacement, with a warning. |
+
+A provider's fact, or a rule that selects an element, such as `disks[name="boot"].kind`, counts despite a `mutable` key.
+
 An unknown block is assumed to change the values that the old one holds. It can still add an immutable key, so pass `unknown()`
 for the smallest value that you can, and decide again once it is known.
 

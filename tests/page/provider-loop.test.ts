@@ -178,5 +178,7 @@ test("an answer about one listener's port protects every listener", async () => 
   expect(await violations(shown)).toEqual([]);
 
   const rules = await page.locator("why-replace").evaluate((element) => Reflect.get(element, "rules"));
-  expect(JSON.parse(rules)).toEqual({ "*": { listeners: "keyed(name)", "listeners[*].port": "immutable" } });
+  expect(JSON.parse(rules)).toEqual({
+    "*": { listeners: "keyed(name)", "listeners[*].name": "immutable", "listeners[*].port": "immutable" },
+  });
 });

@@ -171,6 +171,8 @@ codes! {
     WordOrder "word-order" Warning;
     /// `increase-only` or `decrease-only` on two strings that have another order as decimals than as versions.
     OrderAmbiguous "order-ambiguous" Warning;
+    /// An added or removed element of a `keyed` list has a member that forces replacement, and its key has no cost.
+    ElementsUndecided "elements-undecided" Warning;
     /// A cost keyword on an ignored property.
     IgnoredCost "ignored-cost" Warning;
     /// `hashed` on a property that is compared with its remote value.

@@ -17,6 +17,7 @@ const MAY_BE_REFUSED = ["rule-misspelled", "not-a-number", "ref-key-missing", "o
 const GUESSES = {
   "only the state has": "replace",
   "paired by position": "replace",
+  "adding or removing an element": "replace",
   "adds a `write-only`": "update",
 };
 /** The two differ by design on Pulumi's own keys and on Kubernetes manifests. */

@@ -12,6 +12,8 @@ export const describeKeyword = (keyword: string): WordDescription | undefined =>
 export const namesInFamily = (wanted: Family): string[] =>
   CATALOGUE.filter(({ family }) => family === wanted).map(({ name }) => name);
 
+export const FORCING_NAMES = ["immutable", "increase-only", "decrease-only"];
+
 /** The keywords of a rule that make values equal. Beside `optional`, a `default` says what omitting the key means. */
 export function normalizersIn(keywords: readonly string[]): string[] {
   const isOptional = keywords.some((keyword) => keywordName(keyword) === "optional");

@@ -14,6 +14,9 @@ pub struct ChangeEffect {
     pub changes_id: bool,
     /// A value under `unique` or `delete-first` forces the replacement.
     pub deletes_first: bool,
+    /// If the replacement assumes that the elements of a list cannot come and go in place, the index of its
+    /// `keyed` rule.
+    pub undecided_list: Option<u32>,
 }
 
 impl Default for ChangeEffect {
@@ -23,8 +26,13 @@ impl Default for ChangeEffect {
 }
 
 impl ChangeEffect {
-    pub const NONE: ChangeEffect =
-        ChangeEffect { least: Action::NoOp, most: Action::NoOp, changes_id: false, deletes_first: false };
+    pub const NONE: ChangeEffect = ChangeEffect {
+        least: Action::NoOp,
+        most: Action::NoOp,
+        changes_id: false,
+        deletes_first: false,
+        undecided_list: None,
+    };
 
     /// An unknown or masked difference may be a no-op.
     pub(super) fn for_class(self, classification: Classification) -> ChangeEffect {
@@ -45,11 +53,18 @@ impl ChangeEffect {
     /// Combines two effects.
     #[must_use]
     pub fn and(self, other: ChangeEffect) -> ChangeEffect {
+        // The more certain replacement decides. Of two equal ones, one that assumes nothing does.
+        let rank = |effect: ChangeEffect| {
+            (effect.least == Action::Replace, effect.most == Action::Replace, effect.undecided_list.is_none())
+        };
+        let decisive = if rank(other) > rank(self) { other } else { self };
+
         ChangeEffect {
             least: self.least.max(other.least),
             most: self.most.max(other.most),
             changes_id: self.changes_id || other.changes_id,
             deletes_first: self.deletes_first || other.deletes_first,
+            undecided_list: decisive.undecided_list,
         }
     }
 }

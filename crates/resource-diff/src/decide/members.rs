@@ -14,6 +14,7 @@
 //! that answer with a replacement.
 
 use super::change_effect::ChangeEffect;
+use super::keyed_elements::KeyedElement;
 use super::normalized_cost::{Amount, equals_missing, goes_allowed_way};
 use crate::compare::{
     Differences, OldRole, is_excused_member, is_ignored_key, is_unset, single_state, unwrapped,
@@ -38,6 +39,8 @@ pub struct MemberCosts<'a> {
     /// Whether such an update has a value that may set any member, such as an unknown. A member then counts as
     /// changed even if the other side has it at its default.
     has_opaque: bool,
+    /// The keyed element that comes or goes with these members.
+    element: Option<KeyedElement<'a>>,
     dialect: Dialect,
     role: OldRole,
 }
@@ -74,7 +77,8 @@ impl MemberCosts<'_> {
         let is_counted = &|member: &ResolvedRules| is_counted(member) && !is_waived(member);
 
         let (rules, role) = (differences.rules(), differences.old_role().for_members());
-        let costs = MemberCosts { rules, is_counted, kind, has_opaque, dialect: pair.dialect, role };
+        let costs =
+            MemberCosts { rules, is_counted, kind, has_opaque, element: None, dialect: pair.dialect, role };
         sides.fold(ChangeEffect::NONE, |effect, (document, node)| {
             effect.and(costs.inside(document, node, state))
         })
@@ -111,8 +115,10 @@ impl MemberCosts<'_> {
                 effect = effect.and(self.of_element(document, element, &below, state));
             }
         } else if document.kind(node) == NodeKind::Map {
+            let comes_or_goes = self.kind != ChangeKind::Update;
+            let element = KeyedElement::entered(self.rules, state, self.element).filter(|_| comes_or_goes);
             for member in document.members(node) {
-                effect = effect.and(self.of_member(document, member, state));
+                effect = effect.and(MemberCosts { element, ..self }.of_member(document, member, state));
             }
         }
         effect
@@ -188,7 +194,11 @@ impl MemberCosts<'_> {
         // The replacement is certain only if the value is readable and known.
         let is_certain = pulumi_value::opened(document, node, pulumi_value::is_unknown) == Some(false);
         let least = if is_certain { Action::Replace } else { Action::NoOp };
-        ChangeEffect { least, most: Action::Replace, ..ChangeEffect::NONE }.with_flags(resolved)
+        let effect = ChangeEffect { least, most: Action::Replace, ..ChangeEffect::NONE }.with_flags(resolved);
+        match (self.element, &resolved.cost) {
+            (Some(element), Some((_, rule))) => element.member_effect(self.rules, rule, effect),
+            _ => effect,
+        }
     }
 
     /// Whether a member forces replacement under its own cost.

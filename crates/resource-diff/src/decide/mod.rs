@@ -2,6 +2,7 @@
 
 mod change_effect;
 mod effect;
+mod keyed_elements;
 mod members;
 mod normalized_cost;
 mod sites;

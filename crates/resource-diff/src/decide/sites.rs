@@ -61,6 +61,13 @@ impl DecidedSites {
             || sets_unique_value(self.differences.rules(), &self.differences.pairs.pair(PairId::MAIN).new)
     }
 
+    /// Selects the differences that a replacement rests on. If it is definite, an unknown value is not among them,
+    /// because it may turn out unchanged.
+    pub(crate) fn forcing_test(&self) -> fn(SiteDecision) -> bool {
+        let is_definite = self.decisions.iter().any(|decision| decision.definitely_forces_replace());
+        if is_definite { SiteDecision::definitely_forces_replace } else { SiteDecision::forces_replace }
+    }
+
     fn is_unchanged(&self, masked: &SiteContext) -> bool {
         self.may_have_changed.as_ref().is_some_and(|may_have_changed| !may_have_changed(&masked.path()))
     }

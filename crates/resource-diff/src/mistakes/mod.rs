@@ -4,6 +4,7 @@
 mod candidates;
 mod dead_rules;
 mod forcing_paths;
+mod keyed_elements;
 mod list_keys;
 mod misspellings;
 mod orders;
@@ -16,6 +17,7 @@ mod usage;
 mod write_only;
 
 pub(crate) use forcing_paths::forcing_paths;
+pub(crate) use keyed_elements::undecided_elements;
 pub(crate) use orders::ambiguous_order;
 pub(crate) use references::missing_reference_key;
 pub(crate) use repair::{Repair, repaired};
@@ -42,6 +44,7 @@ pub fn rule_mistakes(
     let mut problems = missed_costs(sites, SiteDecision::has_effect, &index, suspects, may_match_elsewhere);
     problems.extend(references::missing_reference_keys(&sites.differences));
     problems.extend(ambiguous_order(sites));
+    problems.extend(undecided_elements(sites));
     problems.extend(write_only::added_write_only(sites));
     problems
 }

@@ -3,7 +3,7 @@
 use super::ANY_TYPE;
 use super::parse::{Rule, TypeRules};
 use super::term::Term;
-use super::word::{Cost, Flag, Scope, Word};
+use super::word::{Cost, EqualityWord, Flag, Scope, Word};
 use crate::kinds::Family;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::kinds::Severity;
@@ -34,6 +34,10 @@ pub struct RuleState {
     level: Level,
     /// The rules at the path.
     pub resolved: ResolvedRules,
+    /// The user's `keyed` rule for this value. Unlike a normalizer, it stays once the value is normalized.
+    keyed: Option<Rc<Rule>>,
+    /// If the value is an element, the user's `keyed` rule for its list.
+    pub(crate) element_of: Option<Rc<Rule>>,
 }
 
 /// The rules at one path.
@@ -179,23 +183,22 @@ impl RuleState {
 
     #[must_use]
     pub(crate) fn without_scope(&self) -> Self {
-        RuleState {
-            level: self.level.clone(),
-            resolved: ResolvedRules { scope: None, ..self.resolved.clone() },
-        }
+        let mut state = self.clone();
+        state.resolved.scope = None;
+        state
     }
 
     /// The same state without its normalizers.
     #[must_use]
     pub(crate) fn without_equality(&self) -> Self {
-        RuleState {
-            level: self.level.clone(),
-            resolved: ResolvedRules { equality: None, ..self.resolved.clone() },
-        }
+        let mut state = self.clone();
+        state.resolved.equality = None;
+        state
     }
 }
 
 const SECRET: Word = Word::Scope(Scope::Secret);
+const KEYED: Word = Word::Equality(EqualityWord::Keyed);
 
 /// The limit on rules checked for conflicts per pattern.
 const MAX_COMPARED: usize = 4;
@@ -390,7 +393,11 @@ impl Rules {
     /// Descends one segment. Cost, scope and flags are inherited; normalizers are not. The longest pattern wins. Ties
     /// go to the first more specific segment (a name, then `[*]`, then `*`), then to an exact type over `*`.
     pub(crate) fn below(&self, state: &RuleState, step: &ReachedStep) -> RuleState {
-        self.state(self.patterns.next(&state.level, step), &state.resolved)
+        let mut below = self.state(self.patterns.next(&state.level, step), &state.resolved);
+        if matches!(step, ReachedStep::Element(..)) {
+            below.element_of.clone_from(&state.keyed);
+        }
+        below
     }
 
     /// The rules for a single value as the only element of a list; `None` if no pattern has that element.
@@ -412,6 +419,7 @@ impl Rules {
         }
 
         let mut element = self.state(level, &state.resolved);
+        element.element_of.clone_from(&state.keyed);
         if is_map {
             element.level.extend(&state.level);
         }
@@ -475,7 +483,10 @@ impl Rules {
     fn state(&self, level: Level, above: &ResolvedRules) -> RuleState {
         let mut resolved = self.resolved_at(&level);
         resolved.inherit(above);
-        RuleState { level, resolved }
+
+        let is_keyed = |rule: &&Rc<Rule>| rule.source.is_none() && rule.has(KEYED);
+        let keyed = resolved.equality.as_ref().filter(is_keyed).cloned();
+        RuleState { level, resolved, keyed, element_of: None }
     }
 
     fn resolved_at(&self, level: &[u32]) -> ResolvedRules {
@@ -539,7 +550,6 @@ fn disagreement(a: &Rule, b: &Rule) -> Option<&'static str> {
 mod tests {
     use super::super::ANY_TYPE;
     use super::super::parse::RuleTable;
-    use super::super::word::EqualityWord;
     use super::*;
     use json_diff::json::{Limits, read};
     use json_diff::path::PathSyntax;

@@ -19,19 +19,15 @@ use json_diff::sort::Order;
 /// The most elements for which all pairs are tried. Above it, one better partner is evidence enough.
 const MAX_ELEMENTS: usize = 1000;
 
-/// If other pairings would avoid every forcing difference, returns the first of those differences.
+/// If other pairings would avoid every forcing difference, returns the first of those differences. An
+/// element that replaces only by another guess is not among them.
 pub fn guessed_pairing(sites: &DecidedSites) -> Option<SiteContext<'_>> {
     let mut cleared = None;
-    let mut forcing = sites.contexts(forcing_test(sites)).map(|(_, context)| context).peekable();
+    let forcing =
+        sites.contexts(sites.forcing_test()).filter(|(decision, _)| decision.effect.undecided_list.is_none());
+    let mut forcing = forcing.map(|(_, context)| context).peekable();
     let first = *forcing.peek()?;
     forcing.all(|context| is_avoidable(sites, &context, &mut cleared)).then_some(first)
-}
-
-/// Selects the differences that a replacement rests on. If it is definite, an unknown value is not among them,
-/// because it may turn out unchanged.
-pub fn forcing_test(sites: &DecidedSites) -> fn(SiteDecision) -> bool {
-    let is_definite = sites.decisions.iter().any(|decision| decision.definitely_forces_replace());
-    if is_definite { SiteDecision::definitely_forces_replace } else { SiteDecision::forces_replace }
 }
 
 /// `cleared` is the last list that was found to have a pairing without a replacement.

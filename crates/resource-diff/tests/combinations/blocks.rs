@@ -11,7 +11,7 @@ fn forms(block: &Value) -> [(&'static [&'static str], &'static str, Value, Optio
         (&[], ".k", block.clone(), None),
         (&[], ".k", block.clone(), Some(json!(null))),
         (&["json"], ".k", json!(block.to_string()), None),
-        (&["keyed(id)"], "[*].k", json!([block]), Some(json!([]))),
+        (&[], "[*].k", json!([block]), Some(json!([]))),
         (&["one-or-many"], "[*].k", block.clone(), None),
         (&["one-or-many"], "[*].k", block.clone(), Some(json!([]))),
         (&["json", "one-or-many"], "[*].k", json!(block.to_string()), None),

@@ -105,6 +105,12 @@ const MISTAKES: &[[&str; 4]] = &[
         r#"{"disks": [{"name": "hunter2", "size": "2Gi"}]}"#,
     ],
     [
+        "an element whose key has no cost",
+        r#"{"*": {"disks": "keyed(name)", "disks[*].kind": "immutable"}}"#,
+        r#"{"disks": [{"name": "hunter2", "kind": "hunter2"}]}"#,
+        r#"{"disks": []}"#,
+    ],
+    [
         "a key on a list",
         r#"{"*": {"disks.0.type": "immutable"}}"#,
         r#"{"disks": {SECRET: [{"type": "hunter2"}]}}"#,

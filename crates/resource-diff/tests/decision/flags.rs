@@ -20,7 +20,7 @@ fn delete_first_applies_only_if_that_property_forces_the_replacement() {
         {"a": {"name": 1}},           {"a": UNKNOWN}               => NoOpOrReplace, {"deleteBeforeReplace": true};
         {"a": {"zone": 1}},           {}                           => Replace, {"deleteBeforeReplace": false};
 
-        rules {"a": "keyed(id)", "a[*].ip": ["immutable", "delete-first"], "a[*].zone": "immutable"}
+        rules {"a": "keyed(id)", "a[*].id": "immutable", "a[*].ip": ["immutable", "delete-first"], "a[*].zone": "immutable"}
         {"a": [{"id": 1, "ip": 1}]}, {"a": [{"id": 2, "ip": 2}]}            => Replace, {"deleteBeforeReplace": true};
         {"a": [{"id": 1, "ip": 1}]}, {"a": [{"id": 2, "ip": 1, "zone": 1}]} => Replace, {"deleteBeforeReplace": false};
     }

@@ -11,9 +11,9 @@ fn elements_are_matched_by_key() {
         {"a": [{"k": 1, "v": 1}, {"k": 2, "v": 2}]}, {"a": [{"k": 2, "v": 1}, {"k": 1, "v": 2}]} => Replace;
         {"a": [{"k": 1, "v": 1}, {"k": 2, "t": 1}]}, {"a": [{"k": 2, "t": 2}, {"k": 1, "v": 1}]} => Update;
         {"a": [{"k": 1, "v": 1}]},                   {"a": [{"k": 2}, {"k": 1, "v": 1}]}         => Update;
-        {"a": [{"k": 1, "v": 1}]},                   {"a": [{"k": 2, "v": 1}, {"k": 1, "v": 1}]} => Replace;
+        {"a": [{"k": 1, "v": 1}]},                   {"a": [{"k": 2, "v": 1}, {"k": 1, "v": 1}]} => Refused("elements-undecided");
         {"a": [{"k": 1}, {"k": 2, "v": 1}]},         {"a": [{"k": 2, "v": 1}]}                   => Update;
-        {"a": [{"k": 1}, {"k": 2, "v": 1}]},         {"a": [{"k": 1}]}                           => Replace;
+        {"a": [{"k": 1}, {"k": 2, "v": 1}]},         {"a": [{"k": 1}]}                           => Refused("elements-undecided");
     }
 }
 
@@ -54,6 +54,10 @@ fn exchanging_an_element_costs_as_much_as_editing_it() {
     table! {
         rules {"a": "keyed(k)", "a[*].v": "immutable"}
         {"a": [{"k": "x", "v": 1}]}, {"a": [{"k": "y", "v": 1}]}       => Update;
+        {"a": [{"k": "x", "v": 1}]}, {"a": [{"k": "y", "v": 2}]}       => Refused("elements-undecided");
+        {"a": [{"k": "x", "v": 1}]}, {"a": [{"k": "y", "v": UNKNOWN}]} => Refused("elements-undecided");
+
+        rules {"a": "keyed(k)", "a[k=\"x\"].v": "immutable"}
         {"a": [{"k": "x", "v": 1}]}, {"a": [{"k": "y", "v": 2}]}       => Replace;
         {"a": [{"k": "x", "v": 1}]}, {"a": [{"k": "y", "v": UNKNOWN}]} => UpdateOrReplace;
 

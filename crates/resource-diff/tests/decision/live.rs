@@ -81,9 +81,26 @@ fn a_live_value_cancels_only_a_replacement_that_it_confirms() {
 }
 
 #[test]
+fn an_element_that_came_or_went_elsewhere_updates_if_its_key_is_mutable() {
+    live_table! {
+        rules {"a": "keyed(k)", "a[*].k": "mutable", "a[*].v": "immutable"}
+        {"a": [{"k": 1, "v": 1}]}, {"a": [{"k": 1, "v": 1}]}, {"a": []}                                   => Update;
+        {"a": [{"k": 1, "v": 1}]}, {"a": [{"k": 1, "v": 1}]}, {"a": [{"k": 2, "v": 2}]}                   => Update;
+        {"a": [{"k": 1, "v": 1}]}, {"a": [{"k": 1, "v": 1}]}, {"a": [{"k": 2, "v": 2}, {"k": 1, "v": 1}]} => Update;
+        {"a": [{"k": 1, "v": 1}]}, {"a": [{"k": 1, "v": 1}]}, {"a": [{"k": 1, "v": 2}]}                   => NoOp, {"unrepaired": ["a[0].v"]};
+        {"a": [{"k": 1, "v": 1}]}, {"a": [{"k": 1, "v": 2}]}, {"a": []}                                   => Replace;
+
+        // Only an edit that would replace needs the answer.
+        rules {"a": "keyed(k)", "a[*].v": "immutable"}
+        {"a": [{"k": 1, "v": 1}]}, {"a": [{"k": 1, "v": 1}]}, {"a": []}                 => NoOp, {"unrepaired": ["a[0]"]};
+        {"a": []},                 {"a": [{"k": 1, "v": 1}]}, {"a": [{"k": 1, "v": 1}]} => NoOp;
+    }
+}
+
+#[test]
 fn a_new_block_updates_if_the_service_has_its_immutable_members() {
     live_table! {
-        rules {"a.tier": "immutable", "b.size": "increase-only", "l": "keyed(name)", "l[*].kind": "immutable"}
+        rules {"a.tier": "immutable", "b.size": "increase-only", "l": "keyed(name)", "l[*].name": "immutable", "l[*].kind": "immutable"}
         {},          {"a": {"tier": 1, "size": 2}},       {"a": {"tier": 1, "size": 1}} => Update;
         {},          {"a": {"tier": 1, "size": 2}},       {"a": {"tier": 1}}            => Update;
         {"a": null}, {"a": {"tier": 1, "size": 2}},       {"a": {"tier": 1}}            => Update;

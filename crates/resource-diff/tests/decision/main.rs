@@ -11,6 +11,7 @@ mod embedded;
 mod errors;
 mod flags;
 mod guesses;
+mod keyed_elements;
 mod keyed_lists;
 mod laws;
 mod live;

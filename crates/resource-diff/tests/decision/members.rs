@@ -3,7 +3,7 @@
 #[test]
 fn a_member_of_an_added_or_removed_block_costs_what_it_would_cost_alone() {
     table! {
-        rules {"users": "keyed(name)", "users[*].id": ["computed", "immutable"]}
+        rules {"users[*].id": ["computed", "immutable"]}
         {"users": [{"name": "a", "id": 1}]}, {"users": []}                       => Update;
         {"users": []},                       {"users": [{"name": "a", "id": 1}]} => Replace;
 

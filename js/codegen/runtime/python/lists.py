@@ -27,8 +27,7 @@ def keyed_by(*names: str) -> Props:
         def matches(i: int, j: int) -> bool:
             return before[i] != "" and before[i] == after[j]
 
-        moved = reorder(old, new, [before, after], matches) if before and after else new
-        return compare_items(old, moved, rule, compare)
+        return compare_keyed(old, new, rule, [before, after], matches)
 
     def partners(live: list[Any], given: list[Any], rule: Rule) -> Any:
         returned, keys = keys_of(live, names, rule), keys_of(given, names, rule)
@@ -49,14 +48,41 @@ def keyed_by_rules(*names: str) -> Props:
 
     def judge(old: list[Any], new: list[Any], rule: Rule) -> int:
         keys = [keys_of(old, names, rule), keys_of(new, names, rule)]
-        moved = reorder(old, new, keys, key_matcher(old, new, names, rule))
-        return compare_items(old, moved, rule, compare)
+        return compare_keyed(old, new, rule, keys, key_matcher(old, new, names, rule))
 
     def partners(live: list[Any], given: list[Any], rule: Rule) -> Any:
         equal, matches = exact["partners"](live, given, rule), key_matcher(live, given, names, rule)
         return equal and paired_by_content(equal, given, lambda i, j: 1 if matches(i, j) else -1)
 
     return exact | {"judge": judge, "partners": partners}
+
+
+def compare_keyed(
+    old: list[Any],
+    new: list[Any],
+    rule: Rule,
+    keys: list[list[str]],
+    matches: Callable[[int, int], bool],
+) -> int:
+    """An exchanged element costs as an edit, but replaces only if the removal or addition does."""
+    if not all(keys):
+        return compare_items(old, new, rule, compare)
+
+    def judge(before: Any, after: Any, inner: Rule) -> int:
+        edit = compare(before, after, inner)
+        if edit <= UPDATE:
+            return edit
+
+        i, j = old.index(before), new.index(after)
+        if not keys[0][i] or not keys[1][j] or matches(i, j):
+            return edit
+
+        alone = {**rule, "names": [inner["names"]]}
+        removal = compare_items([before], [], alone, compare)
+        apart = max(removal, compare_items([], [after], alone, compare))
+        return edit if apart >= REPLACE else max(apart, UPDATE)
+
+    return compare_items(old, reorder(old, new, keys, matches), rule, judge)
 
 
 def compare_sets(old: list[Any], new: list[Any], rule: Rule) -> int:
@@ -90,8 +116,6 @@ def key_matcher(
         return object_of(names, lambda name: member(item, name))
 
     def matches(i: int, j: int) -> bool:
-        if not before or not after:
-            return False
         if before[i] in shared or after[j] in shared:
             return before[i] == after[j]
         one, other = key_of(old[i]), key_of(new[j])

@@ -39,6 +39,9 @@ def forcing_in(value: Any, rule: Rule, change: str) -> list[Rule]:
         if (key is None or not is_unset(part, own)) and is_forcing(part, own, change):
             found.append(own)
         found += forcing_in(part, own, change)
+
+    if change in ("added", "removed") and "comes_and_goes" in rule:
+        return rule["comes_and_goes"](found)
     return found
 
 

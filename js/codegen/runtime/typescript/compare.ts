@@ -87,11 +87,11 @@ export function compareLists(old: unknown[], now: unknown[], rule: Rule): number
 }
 
 /** Compare two lists by position. Normalizers never excuse an added or removed element. */
-export function compareItems(old: unknown[], now: unknown[], rule: Rule): number {
+export function compareItems(old: unknown[], now: unknown[], rule: Rule, judge = compare): number {
   const actions = (old.length < now.length ? now : old).map((_, index) => {
     const [before, after] = [old[index], now[index]];
     const inner = child(forItems(rule, after, before), index);
-    if (before !== undefined && after !== undefined) return compare(before, after, inner);
+    if (before !== undefined && after !== undefined) return judge(before, after, inner);
     return isExcused(before, after, inner) ? SAME : actionFor(before, after, inner);
   });
   return worstOf(actions, rule);

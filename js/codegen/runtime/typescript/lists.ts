@@ -31,7 +31,7 @@ export function keyedBy(...names: string[]): Pairing {
     judge: (old, now, rule) => {
       const [before, after] = [keysOf(old, names, rule), keysOf(now, names, rule)];
       const matches = (i: number, j: number) => Boolean(before[i]) && before[i] === after[j];
-      return compareItems(old, reorder(old, now, [before, after], matches), rule);
+      return compareKeyed(old, now, rule, [before, after], matches);
     },
     partners: (live, input, rule) => {
       const [returned, given] = [keysOf(live, names, rule), keysOf(input, names, rule)];
@@ -51,7 +51,7 @@ export function keyedByRules(...names: string[]): Pairing {
     ...exact,
     judge: (old, now, rule) => {
       const keys: [string[], string[]] = [keysOf(old, names, rule), keysOf(now, names, rule)];
-      return compareItems(old, reorder(old, now, keys, keyMatcher(old, now, names, rule)), rule);
+      return compareKeyed(old, now, rule, keys, keyMatcher(old, now, names, rule));
     },
     partners: (live, input, rule) => {
       const equal = exact.partners(live, input, rule);
@@ -59,6 +59,27 @@ export function keyedByRules(...names: string[]): Pairing {
       return equal && pairedByContent(equal, input, (i, j) => (matches(i, j) ? 1 : MISMATCH));
     },
   };
+}
+
+/** An exchanged element costs as an edit, but replaces only if the removal or the addition does. */
+function compareKeyed(
+  old: unknown[],
+  now: unknown[],
+  rule: Rule,
+  keys: [string[], string[]],
+  matches: (i: number, j: number) => boolean,
+): number {
+  return compareItems(old, reorder(old, now, keys, matches), rule, (before, after, inner) => {
+    const edit = compare(before, after, inner);
+    if (edit <= UPDATE) return edit;
+
+    const [i, j] = [old.indexOf(before), now.indexOf(after)];
+    if (!keys[0][i] || !keys[1][j] || matches(i, j)) return edit;
+
+    const list = { ...rule, names: [inner.names ?? null] };
+    const apart = Math.max(compareItems([before], [], list), compareItems([], [after], list));
+    return apart >= REPLACE ? edit : Math.max(apart, UPDATE);
+  });
 }
 
 function compareSets(old: unknown[], now: unknown[], rule: Rule): number {

@@ -22,7 +22,7 @@ function changeOf(old: unknown, now: unknown): Change {
 }
 
 function forcingIn(value: unknown, rule: Rule, change: Change): Rule[] {
-  return partsOf(value, rule).flatMap(([part, own, key]) => {
+  const causes = partsOf(value, rule).flatMap(([part, own, key]) => {
     if (key !== undefined && isAbsent(part, own, change)) return [];
     if (key !== undefined && change === "removed" && isExtraMember(key, part, rule)) return [];
     if (change === "added" && isExcused(undefined, part, own)) return [];
@@ -32,6 +32,9 @@ function forcingIn(value: unknown, rule: Rule, change: Change): Rule[] {
     const inner = forcingIn(part, own, change);
     return isSet && isForcing(part, own, change) ? [own, ...inner] : inner;
   });
+
+  const isOneSided = change === "added" || change === "removed";
+  return isOneSided && rule.comesAndGoes ? rule.comesAndGoes(causes) : causes;
 }
 
 /** Check whether a member's keywords make it equal to none. */

@@ -51,6 +51,9 @@ export type Rule = {
   single?: Rule;
   /** The rules that force replacement inside a value that changes as a whole. */
   members?: Judge<unknown, Rule[]>;
+  /** Which of those count if a keyed element is added or removed. */
+  comesAndGoes?: (causes: Rule[]) => Rule[];
+  alwaysCounts?: boolean;
   /** This value's part of _inputKeys. Undefined if the state does not name the inputs here. */
   names?: unknown;
   inheritsCost?: boolean;
@@ -78,6 +81,7 @@ export type Reshaping = {
 export type Resource = Rule & {
   engineKeys?: string[];
   wrapper?: Wrapper;
+  remedies?: string[];
   /** Compares with a state that outputs() did not write. */
   olderStates?: Judge<Props, Map<string, number>>;
   check?: (olds: Props, news: Props, actions: Map<string, number>, root: Resource) => void;
