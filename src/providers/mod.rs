@@ -25,6 +25,7 @@ pub mod server_fields;
 pub mod stateful;
 pub mod stored_digest;
 
-/// The attributes that identify an object. An ID comes last, because it can be a name that two accounts share. Allow files store
-/// their digests, so keep every name.
-pub const IDENTIFIERS: [&str; 4] = ["arn", "self_link", "selfLink", "id"];
+/// The attributes that identify an object. An ID comes last, because it can be a name that two accounts or clusters share. Allow
+/// files store their digests, so keep every name.
+pub const IDENTIFIERS: [&str; 6] =
+    ["arn", "self_link", "selfLink", "metadata.uid", "object.metadata.uid", "id"];

@@ -9,9 +9,10 @@ use std::path::Path;
 use whyreplace::schema::{Family, WordDescription};
 
 /// The files generated from the sources, with their expected contents.
-fn made() -> [(&'static str, String); 6] {
+fn made() -> [(&'static str, String); 7] {
     [
         ("js/generated/catalogue.ts", typescript()),
+        ("js/generated/identifiers.ts", identifiers()),
         ("js/generated/impact.ts", impact_lists()),
         ("js/generated/refusals.ts", refusals()),
         ("js/generated/rules.schema.json", schema()),
@@ -52,6 +53,15 @@ fn typescript() -> String {
     text.truncate(text.trim_end().len());
     text.push_str(";\n");
     text
+}
+
+fn identifiers() -> String {
+    format!(
+        "// Generated from src/providers/mod.rs by `npm run update`. Do not edit.\n\n\
+         /** The attributes that identify an object. */\n\
+         export const IDENTIFIERS: readonly string[] = {};\n",
+        json!(whyreplace::internals::IDENTIFIERS)
+    )
 }
 
 fn refusals() -> String {
@@ -258,6 +268,9 @@ Only `secret` accepts `disks.0.key`, `$.name`, `$..name`, `**.name` and a key wi
 in a resource, it matches by its keys at any depth: `variables.LICENSE` hides `environment[0].variables.LICENSE`, `config.sasl`
 hides `config["sasl.login"]`, and `LICENSE` hides `env[name="LICENSE"].value`. A written index or selector still selects. The rule's
 other keywords, including `hashed`, apply only to the path as written.
+
+A `secret` rule also applies if its address omits the outer modules: `aws_lambda_function.api` covers
+`module.app.aws_lambda_function.api`. No other keyword does.
 "#;
 
 const NORMALIZERS: &str = "\

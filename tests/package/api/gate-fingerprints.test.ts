@@ -60,6 +60,19 @@ function printedEntry(plan: Plan): Approval {
 describe.each<[name: string, planWith: (identifier: string) => string]>([
   ["an ARN beside a shared ID", (arn) => terraform({ id: "orders", arn })],
   ["a link beside a shared ID", (self_link) => terraform({ id: "orders", self_link })],
+  ["a UID beside a shared ID", (uid) => terraform({ id: "shop/data", metadata: [{ uid }] })],
+  ["a manifest's UID", (uid) => terraform({ object: { metadata: { uid } } })],
+  ["a UID in Pulumi's outputs", (uid) => pulumi({ id: "shop/data", outputs: { metadata: { uid } } })],
+  [
+    "a UID in text",
+    (uid) =>
+      planText("replace", [
+        '~ id = "shop/data" -> (known after apply)',
+        "~ metadata {",
+        `    ~ uid = "${uid}" -> (known after apply)`,
+        "  }",
+      ]),
+  ],
   ["an ID beside an empty ARN", (id) => terraform({ id, arn: "", self_link: null })],
   ["an ID in text", (id) => planText("replace", [`~ id = "${id}" -> (known after apply)`])],
   ["a refreshed ID in a stream", (id) => stream("demo_thing.main", id)],
@@ -83,6 +96,16 @@ test("an entry with the digest of an ID matches an object that also has an ARN",
   expect(gated(review(terraform({ id: 7, arn: "arn:7" })), entry).result).toBe("passed");
 });
 
+test("an entry with the digest of an ID matches an object that also has a UID", () => {
+  const entry = printedEntry(review(terraform({ id: "shop/data" })));
+  const claim = review(terraform({ id: "shop/data", metadata: [{ uid: "a-1" }] }));
+  expect(gated(claim, entry).result).toBe("passed");
+});
+
+test.each(["name", "project", "region"])("`%s` is no fingerprint", (key) => {
+  expect(printedEntry(review(terraform({ [key]: "shop" })))).not.toHaveProperty("fingerprint");
+});
+
 test.each([
   ["another object", { id: "b" }],
   ["no identifier", { size: 1 }],
@@ -98,6 +121,8 @@ describe("a redacted identifier", () => {
   const ID = "correct-horse-7";
   const PLANS = {
     "a sensitive ID": () => review(terraform({ id: ID }, { before_sensitive: '{"id": true}' })),
+    "a sensitive UID": () =>
+      review(terraform({ metadata: [{ uid: ID }] }, { before_sensitive: '{"metadata": [{"uid": true}]}' })),
     "a copy of a password": () => review(terraform({ id: `db:${ID}`, password: ID })),
     "a rule": () => review(terraform({ id: ID }), { rules: { "*": { id: "secret" } } }),
     "a rule in Pulumi": () => review(pulumi({ id: ID }), { rules: { "*": { id: "secret" } } }),

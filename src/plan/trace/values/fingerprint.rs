@@ -20,7 +20,7 @@ pub fn fingerprint_of(identifier: &str) -> String {
 }
 
 struct PriorIdentifier {
-    name: &'static str,
+    path: Path,
     document: Rc<Document>,
     node: NodeId,
     fingerprint: String,
@@ -31,9 +31,8 @@ impl ReviewedPlan {
     pub fn fingerprint(&self, id: ChangeId) -> Option<String> {
         let reviewed = self.resource(id)?;
         let rules = reviewed.decision().sites.differences.rules();
-        let is_shown = |PriorIdentifier { name, document, node, .. }: &PriorIdentifier| {
-            let path = Path(vec![Step::Key((*name).to_owned())]);
-            !reviewed.explained.masking.redacts(rules, document, *node, &path)
+        let is_shown = |PriorIdentifier { path, document, node, .. }: &PriorIdentifier| {
+            !reviewed.explained.masking.redacts(rules, document, *node, path)
         };
         Some(self.prior_identifiers(id).into_iter().find(is_shown)?.fingerprint)
     }
@@ -63,8 +62,8 @@ impl ReviewedPlan {
     }
 }
 
-fn identifier_in(object: &Rc<Document>, name: &'static str) -> Option<PriorIdentifier> {
-    let value = Cursor::root(object).get(name)?;
+fn identifier_in(object: &Rc<Document>, name: &str) -> Option<PriorIdentifier> {
+    let (path, value) = attribute_at(Cursor::root(object), name)?;
     let (_, node) = value.location();
     let text = value.written()?;
 
@@ -72,5 +71,19 @@ fn identifier_in(object: &Rc<Document>, name: &'static str) -> Option<PriorIdent
     if !is_scalar || text.is_empty() || is_placeholder(&text) {
         return None;
     }
-    Some(PriorIdentifier { name, document: Rc::clone(object), node, fingerprint: fingerprint_of(&text) })
+    Some(PriorIdentifier { path, document: Rc::clone(object), node, fingerprint: fingerprint_of(&text) })
+}
+
+/// Follows a dotted name. Terraform has a block such as `metadata` as a list of one.
+fn attribute_at<'d>(mut value: Cursor<'d>, name: &str) -> Option<(Path, Cursor<'d>)> {
+    let mut steps = Vec::new();
+    for key in name.split('.') {
+        if let Some(block) = value.elements().next() {
+            steps.push(Step::Index(0));
+            value = block;
+        }
+        steps.push(Step::Key(key.to_owned()));
+        value = value.get(key)?;
+    }
+    Some((Path(steps), value))
 }
