@@ -45,17 +45,17 @@ export function compareDiff(diff: EncodedDocument, options: Options): Comparison
 /**
  * Like `compare()`, but either document may lack its braces, be abbreviated with `...`, or be escaped. Streams
  * of manifests get `objects`. With `mayBeLabeled`, a sole `olds` and a sole `news` are labels instead of keys.
- * A gate must not allow that.
+ * A gate must not allow that. With `isExcerpt`, the documents come from a longer text, and pass no gate.
  */
 export function comparePasted(
   old: EncodedDocument,
   now: EncodedDocument,
   options: Options,
-  { mayBeLabeled = false } = {},
+  { mayBeLabeled = false, isExcerpt = false } = {},
 ): Comparison {
   const [oldText, newText] = [encoded(old, "old"), encoded(now, "new")];
   const [rules, providerDiff, updateOutputs, remote, others] = checkedOptions(options);
-  const given: OptionDocuments = [rules, providerDiff, updateOutputs, remote, { ...others, mayBeLabeled }];
+  const given: OptionDocuments = [rules, providerDiff, updateOutputs, remote, { ...others, mayBeLabeled, isExcerpt }];
 
   const read = () =>
     call(({ ComparisonHandle }) =>

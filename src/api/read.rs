@@ -21,6 +21,8 @@ use json_diff::pulumi_value;
 use resource_diff::syntax::cursor::Cursor;
 use std::rc::Rc;
 
+const OTHER_TEXT: &str = "only the two objects are compared, and the text around them is not read";
+
 fn read_options(options: &Options) -> ReadOptions<'_> {
     ReadOptions { limits: limits(options.limits), facts: options.facts.as_ref() }
 }
@@ -114,7 +116,7 @@ impl Comparison {
         let identical = json::are_same(&texts[0], &texts[1]);
 
         match excerpt::read_pasted(read_both(texts, [false; 2], limits), limits) {
-            Ok(pair) if pair.excerpt.notes.is_empty() => {
+            Ok(pair) if !options.is_excerpt && pair.excerpt.notes.is_empty() => {
                 match whole_documents(pair.documents, identical, [false; 2], limits) {
                     Ok(documents) => {
                         let documents = Documents { may_be_labeled: options.may_be_labeled, ..documents };
@@ -123,7 +125,10 @@ impl Comparison {
                     Err(problem) => Comparison::refused_for(problem),
                 }
             }
-            Ok(pair) => {
+            Ok(mut pair) => {
+                pair.excerpt
+                    .notes
+                    .extend(options.is_excerpt.then(|| (Input::Old, excerpt::note(OTHER_TEXT))));
                 let documents = with_stream_objects(excerpt_documents(pair, &options), limits);
                 Comparison::of_pair(documents, extra, options)
             }

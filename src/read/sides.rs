@@ -21,6 +21,9 @@ const EVENT_KEYS: [&str; 2] = ["OldResourceProperties", "ResourceProperties"];
 /// The other keys of a list's entry that only name it. Two documents cannot keep what the rest state, such as `action`.
 const NAMING_KEYS: [&str; 5] = ["type", "address", "urn", "name", "id"];
 
+/// The punctuation around a side and its label.
+const LABEL_MARKS: &str = ":=,;->#*_'\"()[]";
+
 /// Two documents, each in a syntax that a comparison reads.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -33,6 +36,8 @@ pub struct BothSides {
     pub r#type: Option<String>,
     /// Whether the old side is known to hold inputs, as in a custom resource event.
     pub has_old_inputs: bool,
+    /// Whether the input has other text, which may hold a further change or an error.
+    pub is_excerpt: bool,
 }
 
 /// Returns the two sides of a custom resource event, of an object with `before` and `after`, `olds` and `news` or `old` and
@@ -41,15 +46,20 @@ pub struct BothSides {
 /// Terraform's `change` object is read as a plan instead, because its sides would lose their marks.
 pub fn split_sides(input: Vec<u8>) -> Option<BothSides> {
     let text = std::str::from_utf8(&input).unwrap_or_default();
-    let labeled = labeled_sides(text).and_then(BothSides::written);
-    let logged = logged_sides(text).and_then(BothSides::written);
-    let members = members_of(input);
+    let labeled = labeled_sides(text).and_then(|sides| BothSides::written(text, sides));
+    let logged = logged_sides(text).and_then(|sides| BothSides::written(text, sides));
+    let is_enclosed = content_of(text).trim_start().starts_with('{');
+    let members = members_of(input, is_enclosed);
 
     // Two printed objects after `old:` and `new:` are valid YAML too, but that reads Python's `None` as a string.
     match logged {
         Some(logged) => Some(BothSides { r#type: members.and_then(|sides| sides.r#type), ..logged }),
         None => members.or(labeled),
     }
+}
+
+fn content_of(text: &str) -> &str {
+    parsing::without_fence(text.trim_start_matches('\u{feff}'))
 }
 
 /// A plan can contain two objects too, so they count only if the text is read as a log.
@@ -59,10 +69,11 @@ fn logged_sides(text: &str) -> Option<[&str; 2]> {
 }
 
 impl BothSides {
-    /// Two resources as they are written.
-    fn written([old, new]: [&str; 2]) -> Option<BothSides> {
-        let sides =
-            BothSides { old: old.to_owned(), new: new.to_owned(), r#type: None, has_old_inputs: false };
+    /// Two resources as they are written in a text.
+    fn written(text: &str, sides: [&str; 2]) -> Option<BothSides> {
+        let is_excerpt = has_other_text(text, sides);
+        let [old, new] = sides.map(str::to_owned);
+        let sides = BothSides { old, new, r#type: None, has_old_inputs: false, is_excerpt };
         sides.are_resources().then_some(sides)
     }
 
@@ -74,8 +85,33 @@ impl BothSides {
     }
 }
 
+/// Whether a text has more than two sides, their labels, and lines that name the resource, such as `type: my_queue`.
+fn has_other_text(text: &str, [old, new]: [&str; 2]) -> bool {
+    // The shorter side may also occur inside the longer one.
+    let [longer, shorter] = if old.len() < new.len() { [new, old] } else { [old, new] };
+    let rest = content_of(text).replacen(longer, "\n", 1).replacen(shorter, "\n", 1);
+
+    let mut labels = 0;
+    for line in rest.lines() {
+        let words = line.split(|each: char| each.is_whitespace() || LABEL_MARKS.contains(each));
+        match words.filter(|word| !word.is_empty()).collect::<Vec<_>>()[..] {
+            [] => {}
+            [word] | [word, _] if printed_diff::side_of_word(word).is_some() => labels += 1,
+            _ if is_naming_line(line) => {}
+            _ => return true,
+        }
+    }
+    labels > 2
+}
+
+fn is_naming_line(line: &str) -> bool {
+    line.trim()
+        .split_once(": ")
+        .is_some_and(|(key, value)| NAMING_KEYS.contains(&key) && !value.contains(' '))
+}
+
 /// The sides that are members of one object.
-fn members_of(input: Vec<u8>) -> Option<BothSides> {
+fn members_of(input: Vec<u8>, is_enclosed: bool) -> Option<BothSides> {
     let document = parsing::read(input, Limits::default()).ok()?;
     let root = Cursor::root(&document);
     if is_change(root) || parsing::has_omissions(&document) || parsing::is_ambiguous(&document) {
@@ -83,8 +119,9 @@ fn members_of(input: Vec<u8>) -> Option<BothSides> {
     }
     let mut present = SIDE_KEYS.into_iter().filter(|keys| keys.iter().all(|key| root.has(key)));
     let (Some(keys), None) = (present.next(), present.next()) else { return None };
-    let is_read = |key: &str| ENTRY_KEYS.contains(&key) || NAMING_KEYS.contains(&key);
-    if keys == ENTRY_KEYS && !root.members().all(|(key, _)| is_read(&key)) {
+    let is_read = |key: &str| keys.contains(&key) || NAMING_KEYS.contains(&key);
+    let has_other_keys = !root.members().all(|(key, _)| is_read(&key));
+    if keys == ENTRY_KEYS && has_other_keys {
         return None;
     }
 
@@ -96,6 +133,10 @@ fn members_of(input: Vec<u8>) -> Option<BothSides> {
     let of_urn = root.text_of("urn").map(|text| urn::type_in(&text));
     let types = [root.text_of("ResourceType"), root.text_of("type"), of_urn];
     let r#type = types.into_iter().flatten().find(|name| name.contains(['_', ':']));
-    let sides = BothSides { old, new, r#type, has_old_inputs: keys == EVENT_KEYS };
+
+    // Without braces around it, a further member may be a line of a log, such as `Error: timed out`.
+    let is_event = keys == EVENT_KEYS;
+    let is_excerpt = has_other_keys && !is_event && !is_enclosed;
+    let sides = BothSides { old, new, r#type, has_old_inputs: is_event, is_excerpt };
     (keys != ENTRY_KEYS || sides.are_resources()).then_some(sides)
 }

@@ -19,7 +19,7 @@ pub use line_diff::{
     outside_hunks,
 };
 pub use loose::read_pasted;
-pub use pair::{Excerpt, ExcerptPair, InputObject, edited_source};
+pub use pair::{Excerpt, ExcerptPair, InputObject, edited_source, note};
 pub use secrets::paths_in_partial;
 
 use super::tools::common::copied;

@@ -205,9 +205,14 @@ const SIDES: [(&str, Side); 5] = [
 
 /// The side that the last two words before a dictionary name.
 fn named_side(before: &str) -> Option<Side> {
-    let line = before.trim_end().lines().last()?.to_ascii_lowercase();
+    let line = before.trim_end().lines().last()?;
     let mut words = line.rsplit(|mark: char| !mark.is_alphanumeric()).filter(|word| !word.is_empty()).take(2);
-    words.find_map(|word| SIDES.iter().find(|(start, _)| word.starts_with(start))).map(|(_, side)| *side)
+    words.find_map(side_of_word)
+}
+
+pub fn side_of_word(word: &str) -> Option<Side> {
+    let word = word.to_ascii_lowercase();
+    SIDES.iter().find(|(start, _)| word.starts_with(start)).map(|(_, side)| *side)
 }
 
 /// Keys of a structured log line: a level or time, and a message.
