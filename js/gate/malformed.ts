@@ -8,7 +8,7 @@ import { INSTANCE_KEY, relativeAddresses } from "../text/names.js";
 import { isWithinOneEdit } from "../text/spelling.js";
 import { WITH_ALL_RESOURCES } from "../tools/index.js";
 import { type GateRequest, reason } from "./obstacles.js";
-import { isUsedByOnly, type ResourceTest, wholeText } from "./patterns.js";
+import { isUsedByOnly, namesStack, type ResourceTest, wholeText } from "./patterns.js";
 
 /** An instance key. A wildcard can stand for its start or its end. */
 const KEYS = [
@@ -49,9 +49,8 @@ function matchesStack(pattern: string, report: Report): boolean {
   if (!isPlan(report) || /^\*+$/.test(pattern)) return false;
 
   const whole = wholeText(pattern);
-  const stacks = report.stacks.map(({ name }) => name).filter(Boolean);
   const qualified = report.resources.flatMap(({ qualifiedAddress }) => qualifiedAddress ?? []);
-  return [...stacks, ...stacks.map((stack) => `${stack}/`), ...qualified].some((text) => whole.test(text));
+  return namesStack(pattern, report) || qualified.some((text) => whole.test(text));
 }
 
 /**
@@ -79,7 +78,7 @@ export function misspelledPattern(
   return [];
 }
 
-/** The type, modules or address of a resource that are one edit away from a pattern, apart from instance keys and a final wildcard. */
+/** The type, modules, address or construct of a resource that are one edit away from a pattern, apart from instance keys and a final wildcard. */
 function similarNames(pattern: string, resource: Resource, report: Report): string[] {
   const written = pattern.replace(INSTANCE_KEY, "").replace(/\.?\*$/, "");
   const address = realAddresses(resource, report).address.replace(INSTANCE_KEY, "");
@@ -87,7 +86,7 @@ function similarNames(pattern: string, resource: Resource, report: Report): stri
     each.split(".").map((_, index, parts) => parts.slice(0, index + 1).join(".")),
   );
 
-  return [resource.type, ...prefixes].filter((each) => {
+  return [resource.type, ...prefixes, resource.constructName ?? address].filter((each) => {
     // Substituting a letter of a type or of an abbreviation often gives another one, as in `aws_ecs_cluster` and
     // `aws_eks_cluster`, or `module.ecs` and `module.efs`.
     const substitution = each !== resource.type && differingName(written, each).length > MAX_ABBREVIATION;

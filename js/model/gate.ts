@@ -29,7 +29,7 @@ export interface Approval {
 export interface GateOptions {
   /** At least one. */
   failOn: readonly GateCondition[];
-  /** Gates only these types or addresses, with their instances and contents. */
+  /** Gates only these types, addresses, constructs or Pulumi names, with their instances and contents. */
   only?: readonly string[] | undefined;
   /** Exempts these whole types or addresses. */
   except?: readonly string[] | undefined;

@@ -115,6 +115,69 @@ describe("an --only that nearly names a failing resource", () => {
   });
 });
 
+describe("the name that a report prints", () => {
+  const resource = (path: string, TableName: string) => ({
+    Type: "AWS::DynamoDB::Table",
+    Properties: { TableName },
+    Metadata: { "aws:cdk:path": `Shop/${path}/Resource` },
+  });
+  const template = (name: string) =>
+    JSON.stringify({
+      Resources: { StoreCarts1A2B3C4D: resource("Store/Carts", name), Jobs5E6F7A8B: resource("Jobs", "jobs") },
+    });
+  const TEMPLATES = { old: template("a"), new: template("b") };
+  const ofTemplates = (...args: string[]) =>
+    runCliWith(TEMPLATES, ["old", "new", "--fail-on", "destroy", ...args]).status;
+
+  test.each([
+    ["Store/Carts", 1],
+    ["Store", 1],
+    ["Store/*", 1],
+    ["Carts", 1],
+    ["Shop/Store/Carts", 1],
+    ["Shop/Store/Carts/Resource", 1],
+    ["Shop/StoreCarts1A2B3C4D", 1],
+    ["Store/Cart", 2],
+    ["Jobs", 0],
+    ["Other/Store", 0],
+  ])("--only %s exits with %d for a construct", (pattern, expected) => {
+    expect(ofTemplates("--only", pattern)).toBe(expected);
+  });
+
+  test.each([
+    ["Orders", 1],
+    ["Shop/Orders", 1],
+    ["Shop/OrdersA9B65338", 1],
+    ["Shop", 2],
+    ["Shop/*", 2],
+    ["Jobs", 0],
+  ])("--only %s exits with %d in cdk diff", (pattern, expected) => {
+    const line = "[-] AWS::DynamoDB::Table Orders OrdersA9B65338 destroy";
+    const diff = `Stack Shop\nResources\n${line}\n\n✨  Number of stacks with differences: 1\n`;
+    expect(run(diff, ["--fail-on", "destroy", "--only", pattern]).status).toBe(expected);
+  });
+
+  const type = "aws:dynamodb/table:Table";
+  const urn = `urn:pulumi:dev::shop::shop:index:Store$${type}::open-carts`;
+  const steps = [{ op: "delete", urn, oldState: { urn, type, custom: true } }];
+  const ofPreview = (...args: string[]) =>
+    run(JSON.stringify({ steps, changeSummary: { delete: 1 } }), ["--fail-on", "destroy", ...args]).status;
+
+  test.each([
+    ["open-carts", 1],
+    ["open-*", 1],
+    ["aws:dynamodb:Table open-carts", 1],
+    ["carts", 0],
+    ["aws:s3:Bucket", 0],
+  ])("--only %s exits with %d in Pulumi", (pattern, expected) => {
+    expect(ofPreview("--only", pattern)).toBe(expected);
+  });
+
+  test("exempts nothing", () => {
+    expect([ofTemplates("--except", "Store/Carts"), ofPreview("--except", "open-carts")]).toEqual([1, 1]);
+  });
+});
+
 describe("--except", () => {
   test.each([
     ["t_task", 0],
