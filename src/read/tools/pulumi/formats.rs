@@ -1,5 +1,6 @@
 //! Format detection, and hints for unsupported input.
 
+use super::errors::is_error;
 use super::profile::PROFILE;
 use super::stack_export::deployment;
 use super::text::detailed_diff;
@@ -71,11 +72,13 @@ const EXPORT: Hint = Hint {
 const SUMMARY: Hint = Hint { what: "a Pulumi run summary, which omits values", remedy: PREVIEW };
 
 fn is_preview(document: Cursor) -> bool {
-    // A saved report has such messages too. As a preview without steps, it would pass every gate.
-    let has_messages =
-        || !document.has("schema") && document.elements_of("diagnostics").any(|each| each.has("message"));
+    // A preview that fails before its first step has only its errors. A saved report can have errors too.
+    let has_errors = || {
+        let mut diagnostics = document.elements_of("diagnostics");
+        !document.has("schema") && diagnostics.any(|each| each.has("message") && is_error(each))
+    };
     document.has("changeSummary")
-        || has_messages()
+        || has_errors()
         || document.elements_of("steps").any(|step| step.has("op") && step.has("urn"))
 }
 
