@@ -118,9 +118,7 @@ fn add_key_facts(reasons: &mut Vec<KeyReason>, difference: &PairDifference, fact
     if difference.is_undecided
         && let Some(key) = difference.context.and_then(|each| facts.edited_storage_key(&each))
     {
-        reasons.push(
-            reason(KeyReasonKind::StorageKey).with(ReasonDetail::Fact(key.with_any_element().to_string())),
-        );
+        reasons.push(reason(KeyReasonKind::StorageKey).with(ReasonDetail::Fact(key.to_string())));
     }
     if difference.is_undecided && facts.is_omitted_from_set(path) {
         reasons.push(reason(KeyReasonKind::OmittedFromSet));

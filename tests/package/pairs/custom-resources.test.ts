@@ -20,6 +20,33 @@ const values = (enabled: boolean, replicas: number) => ({
   helm: { values: `replicas: ${replicas}\npersistence:\n  enabled: ${enabled}\n` },
 });
 
+/** A list of names and values. */
+const listOf = (named: object) => Object.entries(named).map(([name, value]) => ({ name, value }));
+const parameters = (named: object) => ({ helm: { parameters: listOf(named) } });
+
+test.each<[object, object]>([
+  [{ config: { "log.retention.hours": 168 } }, { config: { "log.retention.hours": 1 } }],
+  [{ set: { "image-cache.persistence.size": "2Gi" } }, { set: { "image-cache.persistence.size": "1Gi" } }],
+  [parameters({ "db.persistence.enabled": "true" }), parameters({ "db.persistence.enabled": "false" })],
+  [parameters({ a: "1", storageClass: "slow" }), parameters({ storageClass: "fast", a: "1" })],
+  [parameters({ a: "1", "persistence.enabled": "true" }), parameters({ a: "1" })],
+  [parameters({ a: "1" }), parameters({ a: "1", "persistence.enabled": "false" })],
+  [parameters({ "persistence.enabled": "true" }), parameters({ "metrics.enabled": "true" })],
+  [parameters({ "persistence.enabled": "true" }), { helm: {} }],
+])("%j to %j is undecided, until the advised rule is added", (old, now) => {
+  const { result, reasons } = gate(edit(old, now), { failOn: ["destroy", "stateful"] });
+  const [, key = ""] = /an edit of `(.+?)`/.exec(reasons[0]?.message ?? "") ?? [];
+  const advised = edit(old, now, { rules: { Cluster: { [key]: "mutable" } } });
+
+  expect([result, resultOf(advised, "destroy", "stateful")]).toEqual(["undecided", "passed"]);
+});
+
+test("a rule for one parameter settles no other", () => {
+  const rules = { Cluster: { 'spec.helm.parameters[name="storageClass"]': "mutable" } };
+  const side = (value: string) => parameters({ storageClass: value, "persistence.claim": value });
+  expect(resultOf(edit(side("a"), side("b"), { rules }), "stateful")).toBe("undecided");
+});
+
 test.each<[object, object]>([
   [{ storage: { type: "persistent-claim" } }, { storage: { type: "ephemeral" } }],
   [{ storage: { size: "20Gi" } }, { storage: { size: "10Gi" } }],
@@ -52,6 +79,13 @@ test.each<[object, object]>([
   [{ storage: { version: "1.0" } }, { storage: { version: "1.1" } }],
   [{ size: 1 }, { size: 1, resources: { cpu: 1 } }],
   [values(true, 1), values(true, 2)],
+  [{ config: { "log.retention.hours": 24 } }, { config: { "log.retention.hours": 168 } }],
+  [{ limits: { "ephemeral-storage": "2Gi" } }, { limits: { "ephemeral-storage": "1Gi" } }],
+  [parameters({ "persistence.size": "8" }), parameters({ "persistence.size": "16" })],
+  [parameters({ "storage.image.tag": "b" }), parameters({ "storage.image.tag": "a" })],
+  [parameters({ a: "1", storageClass: "slow" }), parameters({ storageClass: "slow", b: "2", a: "2" })],
+  [{ env: listOf({ STORAGE_URL: "a" }) }, { env: listOf({ STORAGE_URL: "b" }) }],
+  [{ size: 1 }, { size: 1, extraEnvVars: listOf({ RETENTION: "1d" }) }],
 ])("%j to %j passes", (old, now) => {
   expect(resultOf(edit(old, now), "destroy", "stateful")).toBe("passed");
 });

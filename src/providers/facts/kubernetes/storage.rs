@@ -4,14 +4,19 @@
 //! - spec.storage                                    a storage key
 //! + spec.values = {persistence: {enabled: false}}   a block that holds one
 //! ~ spec.retention = "90d" -> "10d"                 a shorter period
+//! ~ spec.config["log.retention.hours"] = 168 -> 1   a part of a dotted key
+//! - spec.parameters[name="persistence.enabled"]     the name of a list element
 //!
 //! ~ spec.storage.size = "10Gi" -> "20Gi"            harmless, because it grows
 //! ~ spec.storageNodes.image = "db:1" -> "db:2"      harmless, like a version
 //! ```
 
+use crate::model::NamedElement;
 use crate::model::short_text::{has_word, words};
+use json_diff::diff::{DiffSite, PathId};
 use json_diff::json::{Decimal, NodeKind};
-use json_diff::path::{Path, Step};
+use json_diff::path::{Literal, Path, Step};
+use resource_diff::decide::SiteContext;
 use resource_diff::normalize::{byte_size, document_in, duration, quantity_in_base_units};
 use resource_diff::rules::{Cost, Rules};
 use resource_diff::syntax::cursor::Cursor;
@@ -25,6 +30,9 @@ const RELEASE_KEYS: &str = "targetNamespace releaseName";
 /// The last words of the keys whose bare number is an amount, unlike the `id` of a volume.
 const AMOUNT_WORDS: &str = "size storage capacity bytes mb mi gb gi days hours";
 
+/// The words of a key that lists a container's variables.
+const VARIABLE_WORDS: &str = "env envs";
+
 const SECONDS_PER_DAY: u64 = 86_400;
 
 /// Bounds the recursion.
@@ -34,19 +42,43 @@ const MAX_DEPTH: usize = 200;
 type OptionalSides<'d> = [Option<Cursor<'d>>; 2];
 
 /// The path of a storage key that a difference edits, and for which no rule of the user has a cost.
-pub fn edited_storage_key(path: &Path, sides: OptionalSides, rules: &Rules) -> Option<Path> {
+pub fn edited_storage_key(context: &SiteContext) -> Option<Path> {
+    let (path, rules) = (context.path(), context.differences.rules());
+    edited_at(&path, context.sides(), rules).or_else(|| edited_element(context))
+}
+
+/// Looks for an element with a storage key as its name, at or around a difference. The lists may have it at different positions.
+fn edited_element(context: &SiteContext) -> Option<Path> {
+    let SiteContext { differences, old_is, site, .. } = *context;
+    let at = |path| SiteContext::new(differences, old_is, DiffSite { path, ..site });
+
+    let mut id = site.path;
+    while id != PathId::ROOT {
+        let (element, list) = (at(id), at(differences.paths.parent(id)));
+        for step in element.sides().into_iter().flatten().filter_map(storage_selector) {
+            let is_named = |each: &Cursor| storage_selector(*each).as_ref() == Some(&step);
+            let sides = list.sides().map(|side| side?.elements().rfind(is_named));
+            if let Some(key) = edited_at(&below(&list.path(), step), sides, differences.rules()) {
+                return Some(key);
+            }
+        }
+        id = list.site.path;
+    }
+    None
+}
+
+fn edited_at(path: &Path, sides: OptionalSides, rules: &Rules) -> Option<Path> {
     let sides @ [old, new] = sides.map(|side| side.filter(|value| value.kind() != NodeKind::Null));
     let is_unchanged = old.map(Cursor::json) == new.map(Cursor::json) && !old.is_some_and(Cursor::is_opaque);
     if is_unchanged {
         return None;
     }
 
-    let is_storage = |step: &Step| matches!(step, Step::Key(key) if is_storage_key(key));
-    let Some(depth) = path.0.iter().position(is_storage) else { return edited_inside(path, sides, rules) };
+    let Some(depth) = storage_depth(path) else { return edited_inside(path, sides, rules) };
 
-    let key = Path(path.0[..=depth].to_vec());
-    let from_key = Path(path.0[depth..].to_vec());
-    if has_own_rule(path, rules) || from_key.keys().any(is_software_key) || only_grows(&from_key, sides) {
+    let key = below(&Path(path.0[..depth].to_vec()).with_any_element(), path.0[depth].clone());
+    let from_key = words_from(&path.0[depth], &path.0[depth + 1..]);
+    if has_own_rule(path, rules) || is_software(&from_key) || only_grows(&from_key, sides) {
         return None;
     }
 
@@ -66,51 +98,96 @@ fn edited_inside(path: &Path, sides: OptionalSides, rules: &Rules) -> Option<Pat
     for (side, (value, decoded)) in sides.into_iter().zip(&decoded).enumerate() {
         let Some(value) = decoded.as_ref().map(Cursor::root).or(value) else { continue };
         let members = value.members().map(|(key, member)| (Step::Key(key), member));
-        for (step, child) in members.chain((0..).map(Step::Index).zip(value.elements())) {
+        let elements = (0..).zip(value.elements());
+        let elements =
+            elements.map(|(index, each)| (storage_selector(each).unwrap_or(Step::Index(index)), each));
+        for (step, child) in members.chain(elements) {
             children.entry(step).or_default()[side] = Some(child);
         }
     }
 
-    let below = |step| Path([&path.0[..], &[step]].concat());
-    children.into_iter().find_map(|(step, sides)| edited_storage_key(&below(step), sides, rules))
+    children.into_iter().find_map(|(step, sides)| edited_at(&below(path, step), sides, rules))
 }
 
+fn below(path: &Path, step: Step) -> Path {
+    Path([&path.0[..], &[step]].concat())
+}
+
+/// The step that selects a list element whose name is a storage key: `[name="persistence.enabled"]`.
+fn storage_selector(element: Cursor) -> Option<Step> {
+    let NamedElement { name, steps: [selector, _], .. } = NamedElement::of(element)?;
+    is_storage_key(&name).then_some(selector)
+}
+
+/// The position of the first step that names storage. A container's variables, as in `env` or `extraEnvVars`, do not.
+fn storage_depth(path: &Path) -> Option<usize> {
+    let mut is_in_variables = false;
+    path.0.iter().position(|step| {
+        let is_variable = is_in_variables && matches!(step, Step::Match(_));
+        is_in_variables =
+            matches!(step, Step::Key(key) if words(key).iter().any(|word| has_word(VARIABLE_WORDS, word)));
+        !is_variable && name_in(step).is_some_and(is_storage_key)
+    })
+}
+
+/// A key, or the name that selects an element.
+fn name_in(step: &Step) -> Option<&str> {
+    match step {
+        Step::Key(key) => Some(key),
+        Step::Match(members) => match &members[..] {
+            [(key, Literal::Text(name))] if key.eq_ignore_ascii_case("name") => Some(name),
+            _ => None,
+        },
+        _ => None,
+    }
+}
+
+/// Each part of a dotted key counts as a key.
 fn is_storage_key(key: &str) -> bool {
-    let words = words(key);
-    words.first().is_some_and(|first| has_word(FIRST_WORDS, first))
-        || words.concat().contains("volumeclaim")
-        || has_word(RELEASE_KEYS, key)
+    let is_storage = |part: &str| {
+        words(part).first().is_some_and(|first| has_word(FIRST_WORDS, first)) || has_word(RELEASE_KEYS, part)
+    };
+    key.split('.').any(is_storage) || words(key).concat().contains("volumeclaim")
 }
 
-fn is_software_key(key: &str) -> bool {
-    words(key).iter().any(|word| word == "image" || word == "version")
+/// The words of a path from its storage key on. Both `image.storage.size` and `[name="storage.size"].value` give `storage size`.
+fn words_from(storage: &Step, rest: &[Step]) -> Vec<String> {
+    let name = name_in(storage).unwrap_or_default();
+    let first = name.split('.').position(is_storage_key).unwrap_or(0);
+
+    let rest = Path(rest.to_vec());
+    let is_value = |key: &&str| matches!(storage, Step::Match(_)) && key.eq_ignore_ascii_case("value");
+    name.split('.').skip(first).chain(rest.keys().skip_while(is_value)).flat_map(words).collect()
+}
+
+fn is_software(words: &[String]) -> bool {
+    words.iter().any(|word| word == "image" || word == "version")
 }
 
 /// A rule for `spec`, or for another block around the key, was not written with the data in mind.
 fn has_own_rule(path: &Path, rules: &Rules) -> bool {
     let mut covering = rules.covering(path).into_iter();
-    covering.any(|rule| rule.is_users_cost_from(Cost::Mutable) && rule.pattern.keys().any(is_storage_key))
+    covering.any(|rule| rule.is_users_cost_from(Cost::Mutable) && storage_depth(&rule.pattern).is_some())
 }
 
 /// Whether a size or a duration does not decrease. An old zero often means that there is no limit.
-fn only_grows(path: &Path, sides: OptionalSides) -> bool {
+fn only_grows(words: &[String], sides: OptionalSides) -> bool {
     let [Some(old), Some(new)] = sides.map(|side| side?.written()) else { return false };
     let grows = |read: fn(&str) -> Option<Decimal>| {
         read(&old).zip(read(&new)).is_some_and(|(old, new)| old > Decimal::default() && new >= old)
     };
 
     match [&old, &new].map(|text| Decimal::of_digits(text).is_some()) {
-        [true, true] => is_amount(path) && grows(Decimal::of_digits),
+        [true, true] => is_amount(words) && grows(Decimal::of_digits),
         [false, false] => grows(seconds) || grows(bytes),
         // The unit of the bare number is unknown.
         _ => false,
     }
 }
 
-fn is_amount(path: &Path) -> bool {
-    let last_word = path.keys().last().and_then(|key| words(key).pop());
-    last_word.is_some_and(|word| has_word(AMOUNT_WORDS, &word))
-        || path.keys().flat_map(words).any(|word| word == "retention")
+fn is_amount(words: &[String]) -> bool {
+    words.last().is_some_and(|word| has_word(AMOUNT_WORDS, word))
+        || words.iter().any(|word| word == "retention")
 }
 
 /// Also reads the weeks and years of Prometheus.
