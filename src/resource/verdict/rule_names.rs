@@ -7,7 +7,7 @@
 //! kubernetes:apps/v1:Deployment   Deployment, and the token of any version
 //! ```
 
-use crate::model::address::{instance_keys, without_instances};
+use crate::model::address::{instance_keys, without_instances, without_outer_modules};
 use crate::providers::quirks::short_type;
 use resource_diff::rules::{ANY_TYPE, RuleTable, names};
 
@@ -33,6 +33,14 @@ pub fn address_names<'s>(set: &'s RuleTable, address: &str) -> Vec<&'s str> {
     let own_key = instance_keys(address).pop().filter(|key| key.end == address.len());
     let block = own_key.map_or(address, |key| &address[..key.start]);
     [address, block, &without_instances(address)].into_iter().filter_map(|name| listed(set, name)).collect()
+}
+
+/// The addresses that omit some outer modules of a resource. Only their `secret` rules apply to it.
+pub fn relative_names<'s>(set: &'s RuleTable, address: &str) -> Vec<&'s str> {
+    if set.types.is_empty() {
+        return Vec::new();
+    }
+    without_outer_modules(address).iter().flat_map(|relative| address_names(set, relative)).collect()
 }
 
 pub fn type_names<'s>(set: &'s RuleTable, r#type: &str) -> Vec<&'s str> {

@@ -1,7 +1,7 @@
 //! Selects a resource's rules by type and, in a plan, by address.
 
-use super::rule_names::{address_names, names_of, type_names};
-use super::rule_subject::{RuleSubject, SelectedRules, rules_under};
+use super::rule_names::{address_names, names_of, relative_names, type_names};
+use super::rule_subject::{RuleSubject, SelectedRules, listed_rules, rules_under};
 use crate::read::parsing;
 use crate::schema::diagnostics::{diagnostics, first_of};
 use crate::schema::{Diagnostic, Input};
@@ -18,6 +18,8 @@ use json_diff::sort::Gather;
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+
+const SECRET: Word = Word::Scope(Scope::Secret);
 
 /// The rules for a pair of documents, and their problems.
 #[derive(Default)]
@@ -115,15 +117,20 @@ impl PlanRules {
     /// The rules for a resource, in order of precedence: by address, by type, then for all types. The plan's
     /// replace paths are `immutable`, at a lower precedence than any user rule.
     pub fn rules(&self, address: &str, r#type: &str, replace_paths: &[Path]) -> Rc<Rules> {
-        let has_address_rules = !address_names(&self.read.set, address).is_empty();
+        let set = &self.read.set;
+        let relative = relative_names(set, address);
+        let has_address_rules = !relative.is_empty() || !address_names(set, address).is_empty();
         let key = (has_address_rules.then(|| address.to_owned()), r#type.to_owned(), replace_paths.to_vec());
         if let Some(rules) = self.looked_up.borrow().get(&key) {
             return Rc::clone(rules);
         }
 
-        let set = &self.read.set;
         let (mut rules, conflicts) = rules_under(set, &names_of(set, Some(address), &[r#type]));
         rules.record_errors(self.read.problems.iter().chain(&conflicts).chain(&check(&rules)));
+
+        for name in relative {
+            rules = rules.with_fallbacks(&secret_rules(set, name));
+        }
 
         let immutable = vec![Term::new(Word::Cost(Cost::Immutable), "")];
         let rules = Rc::new(rules.before(replace_paths.iter().map(|path| (path.clone(), immutable.clone()))));
@@ -133,8 +140,7 @@ impl PlanRules {
 
     /// Whether a resource's rules also affect unchanged values, by marking them secret or stable.
     pub fn apply_to_unchanged(&self, address: &str, r#type: &str) -> bool {
-        let speaks =
-            |rule: &Rc<Rule>| rule.has(Word::Scope(Scope::Secret)) || rule.has(Word::Flag(Flag::Stable));
+        let speaks = |rule: &Rc<Rule>| rule.has(SECRET) || rule.has(Word::Flag(Flag::Stable));
         !self.read.set.types.is_empty() && self.rules(address, r#type, &[]).rules().iter().any(speaks)
     }
 
@@ -179,7 +185,22 @@ impl PlanRules {
 fn used_names<'s>(set: &'s RuleTable, resources: &[(&str, &str)]) -> BTreeSet<&'s str> {
     let types: BTreeSet<&str> = resources.iter().map(|(_, r#type)| *r#type).gather();
     let by_address = resources.iter().flat_map(|(address, _)| address_names(set, address));
-    by_address.chain(types.into_iter().flat_map(|r#type| type_names(set, r#type))).gather()
+
+    // An address without its outer modules keeps its warning if it has a keyword that does not apply.
+    let relative: BTreeSet<&str> =
+        resources.iter().flat_map(|(address, _)| relative_names(set, address)).gather();
+    let has_only_secrets = |name: &&str| {
+        listed_rules(set, &[name]).iter().flat_map(|rule| &rule.words).all(|term| term.word == SECRET)
+    };
+
+    let by_type = types.into_iter().flat_map(|r#type| type_names(set, r#type));
+    by_address.chain(relative.into_iter().filter(has_only_secrets)).chain(by_type).gather()
+}
+
+/// The `secret` rules under a name, without their other keywords.
+fn secret_rules(set: &RuleTable, name: &str) -> Vec<Rc<Rule>> {
+    let secrets = listed_rules(set, &[name]).into_iter().filter(|rule| rule.has(SECRET));
+    secrets.map(|rule| rule.keeping(&|term| term.word == SECRET)).collect()
 }
 
 /// A rule set with its source and its problems.

@@ -119,7 +119,7 @@ fn only_type(set: &RuleTable) -> Option<&str> {
     names(set).next().filter(|first| names(set).all(|name| name == *first))
 }
 
-fn listed_rules(set: &RuleTable, names: &[&str]) -> Vec<Rc<Rule>> {
+pub fn listed_rules(set: &RuleTable, names: &[&str]) -> Vec<Rc<Rule>> {
     Rules::new(names.iter().flat_map(|name| set.named(name))).0.rules().to_vec()
 }
 

@@ -115,3 +115,29 @@ test.each([150, 200, 998])("a rule that matches by its keys hides a value below 
     expect(JSON.stringify(comparison)).not.toMatch(/s0[XY]/);
   }
 });
+
+function inModules(name: string, rules: object) {
+  const change = { actions: ["update"], before: side("X"), after: side("Y") };
+  const resource_changes = [{ address: 'module.app["eu"].module.api.a.b[0]', type: "a", change }];
+  return review(JSON.stringify({ format_version: "1.2", resource_changes }), { rules: { [name]: rules } });
+}
+
+test.each([
+  ["a.b", ["e0"], []],
+  ["a.b[0]", ["e0"], []],
+  ["module.api.a.b", ["e0"], []],
+  ["a.b[1]", [], ["type-unused"]],
+  ["module.app.a.b", [], ["type-unused"]],
+  ["A.b", [], ["type-unused"]],
+])("in two modules, a rule under %s hides %j", (name, hidden, codes) => {
+  const report = inModules(name, { LICENSE: "secret" });
+  expect([hiddenIn(report), report.diagnostics.map(({ code }) => code)]).toEqual([hidden, codes]);
+});
+
+test("no other keyword applies under an address without its modules", () => {
+  const report = inModules("a.b", { name: ["secret", "ignore"] });
+
+  expect(hiddenIn(report)).toEqual(["n0"]);
+  expect(report.resources[0]?.counts.ignored).toBe(0);
+  expect(report.diagnostics.map(({ code }) => code)).toEqual(["type-unused"]);
+});
