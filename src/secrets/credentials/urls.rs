@@ -8,8 +8,11 @@ use std::ops::Range;
 pub const SCHEME_END: &str = "://";
 pub const LOGIN_END: &str = "@";
 
+/// Precedes the driver in Oracle's JDBC URLs.
+pub const ORACLE: &str = ":oracle:";
+const ORACLE_DRIVERS: [&str; 3] = ["thin:", "oci:", "oci8:"];
+
 /// Locates the passwords in data source names, which have no scheme: `user:password@SERVER/database`.
-/// A reference or a format's `%s` is no password.
 pub fn dsn_passwords(text: &str) -> Vec<Range<usize>> {
     let (mut passwords, mut start) = (Vec::<Range<usize>>::new(), 0);
     for (end, _) in text.match_indices(LOGIN_END).filter(|(at, _)| starts_with_server(&text[at + 1..])) {
@@ -21,12 +24,42 @@ pub fn dsn_passwords(text: &str) -> Vec<Range<usize>> {
         let is_rest = word.starts_with("@/") && word.len() == end - start;
         if is_rest && let Some(last) = passwords.last_mut().filter(|last| last.end == start) {
             last.end = end;
-        } else if !password.is_empty() && password != "%s" && !is_reference(password) {
+        } else if is_literal(password) && oracle_logins(login).next().is_none() {
             passwords.push(end - password.len()..end);
         }
         start = end;
     }
     passwords
+}
+
+/// A reference or a format's `%s` is no password.
+fn is_literal(password: &str) -> bool {
+    !password.is_empty() && password != "%s" && !is_reference(password)
+}
+
+/// Locates the passwords in Oracle's JDBC URLs: `jdbc:oracle:thin:user/password@SERVER`. Most have no login.
+pub fn oracle_passwords(text: &str) -> Vec<Range<usize>> {
+    let password_in = |(start, rest): (usize, &str)| {
+        let url = rest.split([' ', '\t', '\n']).next()?.split("\",").next()?;
+        let (user, password) = url.rsplit_once(LOGIN_END)?.0.split_once(['/', ':'])?;
+
+        let start = start + user.len() + 1;
+        let has_user = !user.is_empty() && !user.starts_with(LOGIN_END);
+        (has_user && is_literal(password)).then_some(start..start + password.len())
+    };
+    oracle_logins(text).filter_map(password_in).collect()
+}
+
+/// The text after each of Oracle's drivers, up to the next one, and its start.
+fn oracle_logins(text: &str) -> impl Iterator<Item = (usize, &str)> {
+    let mut next = 0;
+    text.split(ORACLE).filter_map(move |part| {
+        let (is_first, end) = (next == 0, next + part.len());
+        next = end + ORACLE.len();
+
+        let rest = ORACLE_DRIVERS.iter().find_map(|driver| part.strip_prefix(driver))?;
+        (!is_first).then_some((end - rest.len(), rest))
+    })
 }
 
 /// Recognizes `host:port/`, and `[protocol[(address)]]/` as in Go's MySQL driver. A program may register any protocol. Without

@@ -53,6 +53,7 @@ fn classify(text: &str) -> NameKind {
         None if name.mentions_credential() => classify_mention(&name),
         None if name.ends_in(&["authorization"]) => NameKind::Header, // Proxy-Authorization
         None if name.is_qualified_key() => NameKind::QualifiedKey,    // STRIPE_KEY_BILLING
+        None if name.is_service_key() => NameKind::QualifiedKey,      // primaryKey
         None => NameKind::Plain,                                      // hash_key
     }
 }
@@ -119,8 +120,19 @@ impl SplitName<'_> {
         self.has(&["tokens"]) && self.has(lists::COUNTING_WORDS)
     }
 
+    /// Recognizes `imagePullSecrets` and `existingSecretKey`, but neither `imagePullSecret.password` nor `PULL_REQUEST_SECRET`.
     fn refers_to_secret(&self) -> bool {
-        self.has(lists::REFERRING_WORDS) && self.has(lists::SECRET_WORDS)
+        let Some(secret) = self.words.iter().position(|word| is_in(lists::SECRET_WORDS, word)) else {
+            return false;
+        };
+        let is_reference =
+            |pair: &[String]| is_in(lists::REFERRING_WORDS, &pair[0]) && is_in(lists::SECRET_WORDS, &pair[1]);
+        let is_existing = self.has(&["existing"]) && !self.has(&["pull"]);
+
+        let member = self.words[secret + 1..].join("_");
+        let member = SplitName::new(&member);
+        let names_credential = member.ends_in_credential() && !member.ends_in(lists::SECRET_WORDS);
+        (is_existing || self.words.windows(2).any(is_reference)) && !names_credential
     }
 
     /// Recognizes `externalSecrets` and `secretInit`, but no name that has another word for a credential.
@@ -158,6 +170,13 @@ impl SplitName<'_> {
         let is_public = is_in(lists::PUBLIC_KEYS, &self.words[key - 1])
             || after.iter().any(|word| is_describing_word(word) || is_in(lists::PUBLIC_KEY_PARTS, word));
         is_environment_variable(self.text) && !after.is_empty() && !is_public
+    }
+
+    /// Recognizes `cosmos_primary_key` and `secondaryReadonlyKey`, but not `primary_key_name`.
+    fn is_service_key(&self) -> bool {
+        let words = self.words.iter().filter(|word| !is_in(lists::QUALIFIERS, word));
+        let letters: String = words.map(String::as_str).collect();
+        lists::SERVICE_KEYS.iter().any(|key| letters.ends_with(key))
     }
 }
 
@@ -281,6 +300,21 @@ mod tests {
             (
                 NameKind::Plain,
                 "partition_key_name kms_key_id sort_key_type SSH_KEY_NAME KMS_KEY_ORDERS S3_KEY_PREFIX GPG_KEY_FINGERPRINT",
+            ),
+            (
+                NameKind::QualifiedKey,
+                "primary_key secondaryKey workspace_key log_analytics_primary_key primary_readonly_key primaryKeyProd",
+            ),
+            (NameKind::Plain, "primary_key_name primary_key_id workspace_key_prefix"),
+            (
+                NameKind::Credential,
+                "imagePullSecret.password PULL_SECRET_PASSWORD IMAGE_PULL_SECRET_TOKEN imagePullSecrets[0].password \
+                 existingSecret.apiKey PULL_SECRET_PASS_PROD GITHUB_PULL_REQUEST_WEBHOOK_SECRET",
+            ),
+            (
+                NameKind::Setting,
+                "existingSecretPasswordKey EXISTING_SECRET_PASSWORD_KEY existingSecretKey existingPasswordSecret \
+                 imagePullSecrets[0].name pullRequest.existingSecret PULL_REQUEST_SECRET_NAME",
             ),
             (NameKind::Reference, "secretKeyRef secret_key_ref"),
             (NameKind::Header, "authorization Proxy-Authorization"),

@@ -12,7 +12,7 @@ pub enum NameKind {
     Reference,
     /// It names a setting of a mechanism, so only its content can make it a credential: `secretInit.runAsUser`.
     MechanismSetting,
-    /// Unknown words follow `_KEY`, so only a random value is a credential: `STRIPE_KEY_BILLING`, `FOREIGN_KEY_CHECKS`.
+    /// It may name another kind of key, so only a random value is a credential: `STRIPE_KEY_BILLING`, `primary_key`.
     QualifiedKey,
     /// `secret_id`: a UUID is the credential of a Vault role, and anything else a reference.
     Identifier,
