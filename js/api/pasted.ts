@@ -55,7 +55,13 @@ export function comparePasted(
 ): Comparison {
   const [oldText, newText] = [encoded(old, "old"), encoded(now, "new")];
   const [rules, providerDiff, updateOutputs, remote, others] = checkedOptions(options);
-  const given: OptionDocuments = [rules, providerDiff, updateOutputs, remote, { ...others, mayBeLabeled, isExcerpt }];
+  const given: OptionDocuments = [
+    rules,
+    providerDiff,
+    updateOutputs,
+    remote,
+    { ...others, mayBeLabeled, isExcerpt },
+  ];
 
   const read = () =>
     call(({ ComparisonHandle }) =>

@@ -123,7 +123,10 @@ describe("the name that a report prints", () => {
   });
   const template = (name: string) =>
     JSON.stringify({
-      Resources: { StoreCarts1A2B3C4D: resource("Store/Carts", name), Jobs5E6F7A8B: resource("Jobs", "jobs") },
+      Resources: {
+        StoreCarts1A2B3C4D: resource("Store/Carts", name),
+        Jobs5E6F7A8B: resource("Jobs", "jobs"),
+      },
     });
   const TEMPLATES = { old: template("a"), new: template("b") };
   const ofTemplates = (...args: string[]) =>

@@ -119,7 +119,9 @@ test.each([150, 200, 998])("a rule that matches by its keys hides a value below 
 function inModules(name: string, rules: object) {
   const change = { actions: ["update"], before: side("X"), after: side("Y") };
   const resource_changes = [{ address: 'module.app["eu"].module.api.a.b[0]', type: "a", change }];
-  return review(JSON.stringify({ format_version: "1.2", resource_changes }), { rules: { [name]: rules } });
+  return review(JSON.stringify({ format_version: "1.2", resource_changes }), {
+    rules: JSON.stringify({ [name]: rules }),
+  });
 }
 
 test.each([
