@@ -66,6 +66,7 @@ describe.each(fixturesNamed(/\/surface\.json$/))("%s", (file) => {
 // `@` is the input folder of 0.2.0.
 test.each([
   ["plan.json --fail-on data-loss", "allow.json", 0],
+  ["plan.json --fail-on data-loss", "../0.24.0/allow-fingerprint.json", 0],
   ["@stacks --fail-on data-loss", "@allow-prod.yaml", 1],
   ["@stacks --fail-on data-loss", "@allow-prod.yaml --allow @allow-staging.json", 0],
   ["@plan.txt --fail-on data-loss", "@allow-no-stack.yaml", 0],
