@@ -9,7 +9,7 @@ import { isPlainObject } from "./encode.js";
 import { buffer, call, runtime } from "./module.js";
 import { encodedRuleSet, type RuleObject } from "./type-rules.js";
 
-function refusedRules(text: EncodedDocument): Diagnostic[] {
+export function refusedRules(text: EncodedDocument): Diagnostic[] {
   const diagnostics = call((module) => module.checkRules(buffer(text)) as Diagnostic[]);
   return diagnostics.filter(
     ({ severity, code }) => severity === "error" || REFUSED_RULE_CODES.includes(code),

@@ -1,4 +1,4 @@
-// The name under which a rule set has its rules for manifests.
+// The types by which a rule set selects its rules for manifests.
 
 import { objectsOf } from "./line-diff.js";
 import type { Report } from "./report.js";
@@ -12,9 +12,3 @@ export function manifestTypesOf(report: Report): string[] {
     .map(({ coverage }) => coverage?.type ?? "")
     .filter((type) => type.startsWith("kubernetes:"));
 }
-
-/** The first name that is the kind or the token of each of these manifests. */
-export const nameForManifests = (names: readonly string[], tokens: readonly string[]): string | undefined =>
-  tokens.length === 0
-    ? undefined
-    : names.find((name) => tokens.every((token) => token === name || token.endsWith(`:${name}`)));

@@ -25,5 +25,5 @@ pub use review::{
 pub use verdict::{
     Documents, EarlierSecrets, NewIs, PairRules, PlanMetadata, PlanRules, ReadRules, ResourceDecision,
     RuleSubject, StatedChanges, ThreeWay, TypeTokens, UPSTREAM_REASONS, Upstream, hidden_pattern, limits,
-    visible_part,
+    names_of, visible_part,
 };

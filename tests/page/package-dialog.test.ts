@@ -12,7 +12,9 @@ beforeEach(() => site.page());
 
 const button = (name: string) => page.getByRole("button", { name, exact: true });
 const statements = async () =>
-  (await page.locator("#exported [data-result]").allInnerTexts()).map((text) => text.trim());
+  (await page.locator("#exported :is([data-result], .summary, .lacks)").allInnerTexts()).map((text) =>
+    text.trim(),
+  );
 
 const compare = (old: object, now: object, rules = {}) =>
   shown.compare(JSON.stringify(old), JSON.stringify(now), JSON.stringify({ "*": rules }), null);
@@ -57,6 +59,7 @@ test.each([
   ["a refusal", { size: "10Gi" }, { size: "20Gi" }, { size: "increase-only" }],
   ["other spellings", { maxSize: "3" }, { max_size: 3 }, {}],
   ["an unanswered key", { id: 1, size: 1 }, { size: 1 }, {}],
+  ["an edit beside an unanswered key", { zone: "a", note: "x" }, { zone: "b" }, { zone: "immutable" }],
 ])("it states the result for %s", async (_, old, now, rules) => {
   await compare(old, now, rules);
   await shown.openExport("package");
@@ -70,13 +73,63 @@ test("it says that the code lacks an inferred type", async () => {
   await page.getByText("Inferred from the keys").waitFor();
 
   await shown.openExport("package");
-  expect(await page.locator("[data-result=unlike]").innerText()).toContain("assumes a known type");
+  expect(await page.locator("[data-result=unlike]").innerText()).toContain("Select Dismiss");
 });
 
 test("it runs the call on YAML, without the labels of a log", async () => {
   await shown.compare("olds:\n  size: 1", "news:\n  size: 2");
   await shown.openExport("package");
-  expect(await statements()).toEqual(["On these documents: update (size)."]);
+  expect(await statements()).toEqual([
+    "Never replaces: no key is marked.",
+    "With Old as the last inputs: update (size).",
+  ]);
+});
+
+test("each tab has the ignored changes, and names the options that it lacks", async () => {
+  await compare({ zone: "a", size: 1 }, { zone: "b", size: 2 }, { zone: "immutable", size: "increase-only" });
+  await shown.after(() =>
+    shown.set({ oldIs: "inputs", dialect: "pulumi", options: { ignoreChanges: ["zone"] } }),
+  );
+  await shown.openExport("package");
+
+  const tabs: Record<string, string[]> = {};
+  for (const name of ["npm package", "Pulumi Python", "Rules"]) {
+    await page.getByRole("tab", { name }).click();
+    await page.locator(`pre.preview[aria-label="${name}"]`).waitFor();
+    tabs[name] = await statements();
+  }
+  expect(tabs).toMatchSnapshot();
+  expect(await violations(shown)).toEqual([]);
+});
+
+test.each(["editRules", "decide"])(
+  "opened while an answer waits for %s, it shows that answer",
+  async (method) => {
+    await compare({ name: "a", size: 1 }, { name: "a", size: 2 });
+    await shown.showOtherKeys();
+    const release = await shown.stall(method, () => shown.mutability("name").selectOption("immutable"));
+    await page.locator(".stale").waitFor();
+
+    await button("Generate diff()").press("Enter");
+    await page.locator("#exported").getByText("Generating…").waitFor();
+    await release();
+    await page.locator("pre.preview").waitFor();
+    expect(await shown.exportedText()).toContain('name: "immutable"');
+  },
+);
+
+test("an unchanged member can be immutable in each existing element", async () => {
+  const columns = [
+    { name: "id", kind: "text" },
+    { name: "age", kind: "number" },
+  ];
+  await compare({ columns, size: 1 }, { columns, size: 2 }, { columns: "keyed(name)" });
+  await shown.showOtherKeys();
+  await page.getByRole("button", { name: "unchanged in columns" }).click();
+  await shown.after(() => shown.mutability("columns[*].kind").selectOption("existing:immutable"));
+
+  await shown.openExport("package");
+  expect(await statements()).toContain("Replaces only if kind changes in an existing element of columns.");
 });
 
 test("it says why the rules are refused", async () => {

@@ -43,6 +43,17 @@ test("an answer keeps the focus through the analysis that it starts", async () =
   expect(await answer.getAttribute("aria-pressed")).toBe("true");
 });
 
+test("Try the edits waits for the result", async () => {
+  await shown.compare('{"ttl": "1", "size": 1}', '{"ttl": 1, "size": 2}');
+  const release = await shown.stall("decide", () => shown.classify("ttl", "immutable"));
+  await page.locator(".stale").waitFor();
+
+  await control("button", "Try the edits").press("Enter");
+  await release();
+  await control("button", "Undo the edits").waitFor();
+  expect(JSON.parse(await shown.text("new"))).toEqual({ ttl: "1", size: 2 });
+});
+
 test("the progress bar moves no row after an answer", async () => {
   const answer = control("button", "I removed them");
   const top = () => page.locator(".pair table").evaluate((table) => table.getBoundingClientRect().top);

@@ -5,30 +5,39 @@ import { type StrictDecision, type StrictResult, strictDiff } from "../../bridge
 import { isUnaligned } from "../../model/conclusion.js";
 import type { Comparison } from "../../model/report.js";
 import { type Material, materialOf } from "../material.js";
+import { isKey } from "../pattern.js";
 import { documentsOf } from "../sample.js";
 import { isOneOf } from "../terms.js";
 import { type Unwrapped, unwrappedInputs } from "../wrappers.js";
+import { withIgnored } from "./ignored.js";
+import { inferredTypeText } from "./inferred-type.js";
 import { packageRules } from "./rules.js";
-import { type PackageModule, packageSource } from "./source.js";
+import { type PackageModule, type PackageTest, packageSource } from "./source.js";
 import { BESIDE } from "./wrapper.js";
 
 /** The verdict that the page displays for the documents. */
 export interface ShownVerdict {
   action: string | undefined;
-  /** Whether it asks who sets the keys that only Old has, or has been told. */
-  hasQuestion: boolean;
+  /** The keys that only Old has, and whether an answer has taken each out of the comparison. */
+  question: readonly { isComputed: boolean }[];
+}
+
+type OldRole = "inputs" | "response";
+
+export interface PackageCall extends StrictResult {
+  role: OldRole;
 }
 
 /** Its texts are redacted. */
 export interface PackageRun {
-  /** Absent if `diff` throws. */
-  result: StrictResult | undefined;
+  /** One for each role that Old may have, unless `diff` throws. */
+  calls: PackageCall[];
   /** Why the call does not give the page's verdict, if it does not. */
   unlike: string | undefined;
 }
 
 const OTHER_SHAPE = "`diff` does not rename keys. Convert each response to the shape of the inputs.";
-const ASSUMED_TYPE = "The verdict assumes a known type. Only keys that you mark force replacement here.";
+const IGNORED_ELEMENTS = 'An `ignore` rule treats list elements differently than "Ignored changes" does.';
 
 /** For a log of differences, which has no documents to run the call on. */
 export function untriedSource(ruleSet: string): string {
@@ -47,42 +56,53 @@ export function packageExport(
   const sides = unwrappedInputs(comparison, wrappers);
   // Inputs do not show what the service returns.
   const response = material.options.oldIs === "inputs" ? {} : sides.old;
-  const rules = packageRules(material.rules, { old: response, now: sides.now });
+  const applying = withIgnored(material.rules, material.ignoreChanges);
+  const rules = packageRules(applying, { old: response, now: sides.now });
   if (wrappers.inputs.length > 0) rules.set(BESIDE, ["mutable", "write-only"]);
 
-  const isOldResponse = isResponse(material, shown);
-  const decision = decide(rules, sides, isOldResponse);
-  const reason = mismatchReason(decision, shown, comparison, material);
+  const roles = rolesOf(material, shown);
+  const tried = roles.map((role) => ({ role, decision: decide(rules, sides, role) }));
+  const calls = tried.flatMap(({ role, decision }) =>
+    "Ok" in decision ? { role, ...shownResult(decision.Ok, comparison) } : [],
+  );
+
+  // While the question is open, the page counts its keys as removed, as the first call does.
+  const judged = tried.find(({ decision }) => "Err" in decision) ?? tried[0];
+  const reason = judged && mismatchReason(judged.decision, shown, comparison, material);
   const unlike = reason && redacted(reason, comparison);
 
-  const sample = documentsOf(differing);
-  const tested =
-    unlike === undefined && differing.length > 0 ? decide(rules, sample, isOldResponse) : undefined;
-  const test = tested && "Ok" in tested ? { ...sample, isOldResponse, result: tested.Ok } : undefined;
-
-  return {
-    source: packageSource({ rules, wrappers, warning: unlike, test }),
-    run: { result: "Ok" in decision ? shownResult(decision.Ok, comparison) : undefined, unlike },
-  };
+  const isTestable = unlike === undefined && differing.length > 0 && roles.length === 1;
+  const test = isTestable ? testOf(rules, documentsOf(differing), roles[0]) : undefined;
+  return { source: packageSource({ rules, wrappers, warning: unlike, test }), run: { calls, unlike } };
 }
 
-function isResponse({ options, rules, wrappers }: Material, { hasQuestion }: ShownVerdict): boolean {
-  if (options.oldIs !== undefined) return options.oldIs === "state";
+/** Keys that only Old has may be removed inputs, so they decide no role until the user says that the service sets one. */
+function rolesOf(
+  { options, rules, wrappers }: Material,
+  { question }: ShownVerdict,
+): [OldRole, ...OldRole[]] {
+  if (options.oldIs !== undefined) return [options.oldIs === "state" ? "response" : "inputs"];
 
-  const hasWriteOnly = rules.some(
-    ({ terms, isFallback }) => !isFallback && terms.some(isOneOf("write-only")),
-  );
-  return hasQuestion || hasWriteOnly || String(wrappers.inputs) !== String(wrappers.response);
+  const hasRule = (keyword: string) =>
+    rules.some(({ terms, isFallback }) => !isFallback && terms.some(isOneOf(keyword)));
+  const hasServiceKey = hasRule("computed") && question.some(({ isComputed }) => isComputed);
+  const hasOwnWrapper = String(wrappers.inputs) !== String(wrappers.response);
+  if (hasServiceKey || hasOwnWrapper || hasRule("write-only")) return ["response"];
+
+  return question.length > 0 ? ["inputs", "response"] : ["inputs"];
 }
 
 /** Calls `decide(New, New, Old)` for a response, and otherwise `decide(Old, New)`. */
-function decide(
-  rules: PackageModule["rules"],
-  { old, now }: Unwrapped,
-  isOldResponse: boolean,
-): StrictDecision {
+function decide(rules: PackageModule["rules"], { old, now }: Unwrapped, role: OldRole): StrictDecision {
   const ruleSet = JSON.stringify({ "*": Object.fromEntries(rules) });
-  return isOldResponse ? strictDiff(ruleSet, now, now, old) : strictDiff(ruleSet, old, now);
+  return role === "response" ? strictDiff(ruleSet, now, now, old) : strictDiff(ruleSet, old, now);
+}
+
+function testOf(rules: PackageModule["rules"], sample: Unwrapped, role: OldRole): PackageTest | undefined {
+  const decision = decide(rules, sample, role);
+  return "Ok" in decision
+    ? { ...sample, isOldResponse: role === "response", result: decision.Ok }
+    : undefined;
 }
 
 /** Only an edit replaces, so the page's replacement for a response corresponds to `unrepaired`. */
@@ -93,16 +113,19 @@ function mismatchReason(
   decision: StrictDecision,
   shown: ShownVerdict,
   { conclusion }: Comparison,
-  { hasConvertedKeys }: Material,
+  { hasConvertedKeys, ignoreChanges }: Material,
 ): string | undefined {
   // If the keys do not match, the call can agree only by chance.
   if (hasConvertedKeys || isUnaligned(conclusion)) return OTHER_SHAPE;
   if ("Ok" in decision && asVerdict(decision.Ok) === shown.action) return undefined;
 
-  if (conclusion.inferred ?? conclusion.candidates) return ASSUMED_TYPE;
+  if (conclusion.inferred ?? conclusion.candidates) return inferredTypeText(conclusion.inferred?.type);
   if ("Err" in decision) return `\`diff\` throws: ${decision.Err[1]}.`;
-  if (decision.Ok.unrepaired.length > 0) return "`diff` finds an immutable difference here, unlike the page.";
-  return `\`diff\` gives ${decision.Ok.action} here, unlike the page.`;
+
+  const { action, unrepaired } = decision.Ok;
+  const result = unrepaired.length > 0 ? "finds an immutable difference" : `gives ${action}`;
+  const ignoresElements = ignoreChanges.some(({ steps }) => steps?.some((step) => !isKey(step)));
+  return `\`diff\` ${result} here, unlike the page.${ignoresElements ? ` ${IGNORED_ELEMENTS}` : ""}`;
 }
 
 /** A key can be a secret. */

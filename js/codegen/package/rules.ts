@@ -21,7 +21,7 @@ export function packageRules(all: readonly AppliedRule[], sides: Unwrapped): Map
 }
 
 /** An object has one entry for a path. As in the engine, the first rule for it wins in each family. */
-function onePerPath(all: readonly AppliedRule[]): AppliedRule[] {
+export function onePerPath(all: readonly AppliedRule[]): AppliedRule[] {
   const byPath = new Map<string, AppliedRule>();
   for (const rule of all) {
     const path = unwrappedPath(rule);
@@ -42,7 +42,7 @@ function onePerPath(all: readonly AppliedRule[]): AppliedRule[] {
 const familyOf = ({ name, family }: AppliedTerm): string => (name === "secret" ? name : family);
 
 /** The copy of a rule for an unwrapped document has fewer steps than its path. */
-function unwrappedPath({ path, steps }: AppliedRule): string {
+export function unwrappedPath({ path, steps }: AppliedRule): string {
   const segments = segmentsOf(path);
   return (
     segments

@@ -60,7 +60,11 @@ function decideCode({ inputs, response }: Wrappers): string {
   const responseType = response.length > 0 ? "ApiResponse" : "object";
   const option = (name: string) => (response.length > 0 ? `${name}: ${name} && unwrap(${name})` : name);
 
-  return `/** \`last\` has the last inputs. Without the responses, writing out an immutable default can replace. */
+  return `/**
+ * \`last\` has the inputs of the last apply, and \`live\` the service's current response.
+ * Without \`live\`, adding an immutable input can replace the resource, even if the service
+ * already has that value.
+ */
 export function decide(last: ${inputType}, now: ${inputType}, live?: ${responseType}, liveAfterApply?: ${responseType}) {
   return diff(${documents}, {
     rules,

@@ -20,7 +20,7 @@ export function wrapped(resource: object, [step, ...inner]: Wrapper): object {
     : [...Array(Number(step)).fill(wrapped({}, inner)), member];
 }
 
-/** Declares the type of a wrapped document, and the function that unwraps it. */
+/** Declares the type of a wrapped document, and exports the function that unwraps it, which `review` needs too. */
 export function unwrapCode(name: string, type: string, wrapper: Wrapper, keepsCopy = false): string {
   const restAt = (depth: number) => `...rest${depth || ""}`;
   const spreads = wrapper.flatMap((step, depth) => (isKey(step) ? restAt(depth) : []));
@@ -49,5 +49,5 @@ export function unwrapCode(name: string, type: string, wrapper: Wrapper, keepsCo
   const merged = [...spreads, "...resource"].join(", ");
   const note = "// Merging must not hide an edit beside the resource.";
   const body = keepsCopy ? `({\n  ${merged},\n  ${note}\n  ${BESIDE}: ${copy},\n})` : `({ ${merged} })`;
-  return `type ${type} = ${shape};\nconst ${name} = (${pattern}: ${type}) => ${body};`;
+  return `type ${type} = ${shape};\nexport const ${name} = (${pattern}: ${type}) => ${body};`;
 }

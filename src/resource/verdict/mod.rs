@@ -22,6 +22,7 @@ mod undisplayed;
 pub use documents::{Documents, EarlierSecrets, limits};
 pub use plan_metadata::{NewIs, PlanMetadata, PlanMismatch, UPSTREAM_REASONS, Upstream};
 pub use resource::ResourceDecision;
+pub use rule_names::names_of;
 pub use rule_selection::{PairRules, PlanRules, ReadRules};
 pub use rule_subject::{RuleSubject, TypeTokens, hidden_pattern};
 pub use secret_keys::SECRET_TESTS;

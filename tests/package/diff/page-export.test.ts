@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, inject, test } from "vitest";
-import { compare, type Options } from "whyreplace";
+import { compare, type Options, review } from "whyreplace";
 import type { Diff } from "whyreplace/diff";
 import { packageExport } from "#package/codegen/package/export.js";
 import { toolPath } from "../../../scripts/process.mjs";
@@ -16,18 +16,18 @@ interface Decider {
   rules: { "*": object };
   decide(last: object, now: object, live?: object, liveAfterApply?: object): Diff;
   testDecide?(): void;
+  unwrap(response: object): object;
 }
 
 const folder = mkdtempSync(join(dirname(inject("package")), "decide-"));
 const DIFF = join(process.cwd(), "js/diff/node-bundle.ts");
 let count = 0;
 
-/** Old counts as a response, unless the options say otherwise. */
 async function exported(old: object, now: object, own = {}, options: Options = {}) {
   const rules = JSON.stringify({ "*": own });
   const comparison = compare(old, now, { ...options, rules, facts: { tables: {}, schemas: "" } });
   const { action } = comparison.conclusion.normalized;
-  const { source, run } = packageExport(rules, comparison, { action, hasQuestion: true });
+  const { source, run } = packageExport(rules, comparison, { action, question: [{ isComputed: false }] });
 
   const file = join(folder, `${count++}.ts`);
   writeFileSync(file, source.replace('"whyreplace/diff"', JSON.stringify(DIFF)));
@@ -91,7 +91,7 @@ test("the rules apply to a key beside two levels of a wrapper", async () => {
 test("a type's ignore takes the place of a cost for all types", () => {
   const rules = JSON.stringify({ "*": { a: "immutable" }, topic: { a: "ignore" } });
   const comparison = compare({ a: "x" }, { a: "y" }, { rules, type: "topic" });
-  const { run } = packageExport(rules, comparison, { action: "no-op", hasQuestion: false });
+  const { run } = packageExport(rules, comparison, { action: "no-op", question: [] });
   expect(run.unlike).toBeUndefined();
 });
 
@@ -110,7 +110,7 @@ test("the module sees a removal and drift that the rule file hides", async () =>
 test("the rules of a type take precedence in each family", () => {
   const rules = JSON.stringify({ "*": { a: ["mutable", "trim"] }, topic: { a: "immutable" } });
   const comparison = compare({ a: "x" }, { a: "y" }, { rules, type: "topic" });
-  const { source } = packageExport(rules, comparison, { action: "replace", hasQuestion: false });
+  const { source } = packageExport(rules, comparison, { action: "replace", question: [] });
   expect(source).toContain('a: ["immutable", "trim"]');
 });
 
@@ -123,7 +123,7 @@ test("a manifest gets the rules for its kind", () => {
   });
   const rules = JSON.stringify({ Job: { spec: "ignore" }, ConfigMap: { "data.x": "immutable" } });
   const comparison = compare(manifest("a"), manifest("b"), { rules, facts: { tables: {}, schemas: "" } });
-  const { source } = packageExport(rules, comparison, { action: "replace", hasQuestion: false });
+  const { source } = packageExport(rules, comparison, { action: "replace", question: [] });
   expect(source).toContain('"data.x": "immutable"');
 });
 
@@ -139,8 +139,18 @@ describe.each<[string, (resource: object) => object]>([
     const live = wrap({ ...resource, zone: "b" });
     const { decide, testDecide, run } = await exported(live, resource, { zone: "immutable" });
     expect(decide(resource, resource, live)).toMatchObject({ action: "no-op", unrepaired: ["zone"] });
-    expect(run).toMatchObject({ result: { unrepaired: ["zone"] }, unlike: undefined });
+    expect(run).toMatchObject({ calls: [{ role: "response", unrepaired: ["zone"] }], unlike: undefined });
     expect(testDecide).not.toThrow();
+  });
+
+  test("is removed for review too", async () => {
+    const { unwrap } = await exported(wrap(resource), resource);
+    const rules = { "*": { zone: "immutable" } };
+    const reviewed = (live: object) =>
+      JSON.stringify(
+        review([{ address: "jobs", type: "Queue", old: resource, new: resource, live }], { rules }),
+      );
+    expect(reviewed(unwrap(wrap(resource)))).toBe(reviewed(resource));
   });
 
   test("is removed from the inputs, whose other keys still count", async () => {
@@ -187,7 +197,7 @@ test("odd keys stay text", async () => {
   const keys = ["__proto__", 'a"b', "it's", "a\\", "*/ x", "a\nb"];
   const side = (value: number) => Object.fromEntries(keys.map((key) => [key, value]));
   const rules = Object.fromEntries(compare(side(1), side(2)).findings.map(({ path }) => [path, "immutable"]));
-  const { decide, testDecide } = await exported(side(1), side(2), rules);
+  const { decide, testDecide } = await exported(side(1), side(2), rules, { oldIs: "inputs" });
   expect(decide(side(1), side(2)).replaces).toEqual(keys.toSorted());
   expect(testDecide).not.toThrow();
 });
@@ -201,20 +211,21 @@ test("a refusal is the first comment, and leaves no test", async () => {
     { oldIs: "inputs" },
   );
 
-  expect([run.result, testDecide]).toEqual([undefined, undefined]);
+  expect([run.calls, testDecide]).toEqual([[], undefined]);
   expect(source.split("\n")[0]).toBe(`// ${run.unlike}`);
   expect(() => decide(old, now)).toThrow(run.unlike?.slice("`diff` throws: ".length, -1));
 });
 
 test.for([1, 2, 3, 4, 5, 6, 7, 8])("the stated result is that of the module, with seed %i", async (seed) => {
   const { old: live, now: inputs } = liveResource(seed).pasted;
-  const response = await exported(live, inputs);
-  expect(response.decide(inputs, inputs, live)).toMatchObject(response.run.result ?? {});
+  const response = await exported(live, inputs, {}, { oldIs: "state" });
+  expect([{ role: "response", ...response.decide(inputs, inputs, live) }]).toMatchObject(response.run.calls);
   response.testDecide?.();
 
   const { pair, rules } = nestedPair(seed);
   const edit = await exported(pair.old, pair.now, rules, { oldIs: "inputs" });
-  if (edit.run.result) expect(edit.decide(pair.old, pair.now)).toMatchObject(edit.run.result);
+  const [call] = edit.run.calls;
+  if (call) expect({ role: "inputs", ...edit.decide(pair.old, pair.now) }).toMatchObject(call);
   else expect(() => edit.decide(pair.old, pair.now)).toThrow(TypeError);
   edit.testDecide?.();
 });

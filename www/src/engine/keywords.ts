@@ -21,6 +21,8 @@ export function normalizersIn(keywords: readonly string[]): string[] {
   return equalities.filter((keyword) => !(isOptional && keywordName(keyword) === "default"));
 }
 
+export const MASKING_KEYWORDS: readonly string[] = ["secret", "hashed"];
+
 const MAX_ARGUMENT_LENGTH = 120;
 
 /** Returns some JSON if it is a short string, a number or a Boolean, and so suits a keyword such as `default`. */

@@ -7,11 +7,9 @@ import { openKeyViews } from "#package/view/pair/open-keys.js";
 import { unlistedKeys } from "../report/presenter.js";
 import type { QuestionKey } from "../report/types.js";
 import { pairOptions, type Settings } from "./inputs.js";
-import { scalarArgument } from "./keywords.js";
+import { MASKING_KEYWORDS, scalarArgument } from "./keywords.js";
 import { withManifestType } from "./manifest-target.js";
 import { filterKeywords, parseRules } from "./rule-edits.js";
-
-const MASKING_KEYWORDS: readonly string[] = ["secret", "hashed"];
 
 const onlyMasks = (keywords: readonly string[]): string[] =>
   keywords.filter((keyword) => MASKING_KEYWORDS.includes(keyword));

@@ -2,6 +2,7 @@
 
 import { html } from "lit";
 import type { Forecast } from "#package/codegen/forecast.js";
+import { inferredTypeText } from "#package/codegen/package/inferred-type.js";
 import { fromMarkup } from "#package/view/rich-text.js";
 import { richText, type View } from "../ui/text.js";
 
@@ -14,14 +15,11 @@ const CREATES_FIRST =
 const ERASES_OUTPUTS =
   "If the service returns a value only once, such as an API key, `update` and `read` must copy it from the old state, or it is lost.";
 
-/** The table can show a replacement for an inferred type, which the code would then miss. */
-const unusedTypeText = (type: string): string =>
-  `The code does not assume \`${type}\`. Only keys that you mark force replacement.`;
-
 /** The one warning above the code. */
 export function moduleWarning(forecast: Forecast | undefined): View {
   const risks: string[] = [];
-  if (forecast?.inferredType) risks.push(unusedTypeText(forecast.inferredType));
+  // The table can show a replacement for an inferred type, which the code would then miss.
+  if (forecast?.inferredType) risks.push(inferredTypeText(forecast.inferredType));
   if (forecast?.createsFirst) risks.push(CREATES_FIRST);
   if (forecast?.hasOutputs) risks.push(ERASES_OUTPUTS);
 

@@ -34,11 +34,12 @@ export class RemedyTrial {
     return isCurrent ? tried?.untriedNew : undefined;
   }
 
-  /** Replaces New with the corrected document. */
+  /** Replaces New with the corrected document, once the current input has its result. */
   async apply(): Promise<void> {
     const { context, undo, panels } = this.input;
     const { host, analysis, announcer } = context;
-    if (!analysis.isCurrent || analysis.isPending) return;
+    await analysis.settle();
+    if (!analysis.isCurrent || analysis.isPending || !analysis.result?.pair?.canCorrect) return;
 
     const hasChanged = undo.watch();
     const untriedNew = this.untriedNew ?? host.new;
