@@ -1,11 +1,14 @@
-// Compares two logs by their `Refreshing state... [id=…]` lines, which also name the unchanged objects that a plan's text omits.
+// Compares the objects of a plan with the `Refreshing state... [id=…]` lines of a later log, which also name the unchanged
+// objects that its text omits.
 //
-//   old log           new log           evidence
+//   old plan          new log           evidence
 //   t.db [id=1]       t.db [id=1]       it is kept
 //   t.db [id=1]       t.db [id=2]       another stack, or it was replaced
 //   t.db [id=1]                         it may have been destroyed
 
-import { hasFingerprint, realAddresses, refreshedObjects } from "../bridge/source.js";
+import { hasFingerprint, priorAttributes, realAddresses, refreshedObjects } from "../bridge/source.js";
+import { happensTo } from "../model/actions.js";
+import { isLost } from "../model/impact.js";
 import type { PlainPlan, Resource } from "../model/report.js";
 import { groupBy } from "../text/collections.js";
 
@@ -16,22 +19,33 @@ interface StateAddress {
 }
 
 type RefreshedObject = StateAddress & { fingerprint: string };
-
-type ByAddress = ReadonlyMap<string, readonly RefreshedObject[]>;
+type OldObject = StateAddress & { matches(refreshed: RefreshedObject): boolean };
 
 export interface Refreshes {
-  old: ByAddress;
-  now: ByAddress;
+  old: ReadonlyMap<string, readonly OldObject[]>;
+  now: ReadonlyMap<string, readonly RefreshedObject[]>;
 }
 
-/** Undefined unless both plans have such lines. The text of a saved plan has none, and neither has `-refresh=false`. */
-export function refreshesOf(oldPlan: PlainPlan, newPlan: PlainPlan): Refreshes | undefined {
-  const [old, now] = [byAddress(oldPlan), byAddress(newPlan)];
-  return old.size > 0 && now.size > 0 ? { old, now } : undefined;
+export function stateAddress(resource: Resource, plan: PlainPlan): string {
+  const { address, previousAddress } = realAddresses(resource, plan);
+  return previousAddress ?? address;
+}
+
+/** The text of a saved plan has no such lines, and neither has `-refresh=false`. */
+export const hasRefreshLines = (plan: PlainPlan): boolean =>
+  refreshedObjects(plan).some(({ length }) => length > 0);
+
+/** Undefined unless the new plan has such lines. */
+export function refreshesOf(old: PlainPlan, now: PlainPlan): Refreshes | undefined {
+  const refreshed = refreshedIn(now);
+  if (refreshed.length === 0) return undefined;
+
+  const addressOf = ({ address }: StateAddress) => address;
+  return { old: groupBy(objectsOf(old), addressOf), now: groupBy(refreshed, addressOf) };
 }
 
 /** Terraform refreshes a moved object under its new address, so this undoes the plan's moves. */
-function byAddress(plan: PlainPlan): ByAddress {
+function refreshedIn(plan: PlainPlan): RefreshedObject[] {
   const moved = plan.resources.filter(({ previousAddress }) => previousAddress !== null);
   const origins = new Map(
     moved.map((resource) => {
@@ -41,52 +55,81 @@ function byAddress(plan: PlainPlan): ByAddress {
   );
 
   const rows = refreshedObjects(plan);
-  const objects = plan.stacks.flatMap(({ name: stack }, index) =>
+  return plan.stacks.flatMap(({ name: stack }, index) =>
     (rows[index] ?? []).map(([address, fingerprint]) => ({
       stack,
       address: origins.get(`${stack}\n${address}`) ?? address,
       fingerprint,
     })),
   );
-  return groupBy(objects, ({ address }) => address);
+}
+
+/** The objects that a plan refreshes, and the other existing ones that it lists. */
+function objectsOf(plan: PlainPlan): OldObject[] {
+  const refreshed = refreshedIn(plan).map(
+    (object): OldObject => ({ ...object, matches: ({ fingerprint }) => fingerprint === object.fingerprint }),
+  );
+  const hasLine = new Set(refreshed.map(({ stack, address }) => `${stack}\n${address}`));
+
+  const existing = plan.resources.filter((each) => !["create", "read"].includes(happensTo(each).action));
+  // An object that was deleted outside Terraform is planned for creation, but is still in state.
+  const vanished = plan.drift.filter((each) => happensTo(each).action === "delete");
+  const listed = [...existing, ...vanished].map(
+    (resource): OldObject => ({
+      stack: resource.stack,
+      address: stateAddress(resource, plan),
+      matches: ({ fingerprint }) => mayHaveId(resource, plan, fingerprint),
+    }),
+  );
+  return [...refreshed, ...listed.filter(({ stack, address }) => !hasLine.has(`${stack}\n${address}`))];
 }
 
 /**
- * The fingerprints in each log, including those of deposed objects. Concatenated plans may change order, so the stack
+ * Without an `id`, the address is enough. Only a loss is held to its ID, because a provider may rewrite one while
+ * it refreshes, and a CI log may mask one. A deposed object shares its address with the current one.
+ */
+function mayHaveId(resource: Resource, plan: PlainPlan, fingerprint: string): boolean {
+  if (!isLost(resource) || resource.deposed !== null) return true;
+
+  // Terraform prints an `id` only if it is a string.
+  const [id] = priorAttributes(plan, resource, ["id"]);
+  const hasId = id != null && !/^(?:null|""|\d+)$/.test(id);
+  return !hasId || hasFingerprint(resource, fingerprint) !== false;
+}
+
+/**
+ * The objects at an address in each plan, including deposed ones. Concatenated plans may change order, so the stack
  * counts only if several have this address.
  */
-function fingerprintsAt({ old, now }: Refreshes, { stack, address }: StateAddress): [string[], string[]] {
+function objectsAt({ old, now }: Refreshes, { stack, address }: StateAddress) {
   const [before, after] = [old.get(address) ?? [], now.get(address) ?? []];
   const isShared = [before, after].some((objects) =>
     objects.some((each) => each.stack !== objects[0]?.stack),
   );
 
-  const ofStack = (objects: readonly RefreshedObject[]) =>
-    objects.filter((each) => !isShared || each.stack === stack).map(({ fingerprint }) => fingerprint);
-  return [ofStack(before), ofStack(after)];
+  const isOfStack = (each: StateAddress) => !isShared || each.stack === stack;
+  return { before: before.filter(isOfStack), after: after.filter(isOfStack) };
 }
 
-/** Whether the new log has another object at an address of the old one. */
+/** Whether the new log has another object at an address of the old plan. */
 export const refreshOtherObjects = (refreshes: Refreshes): boolean =>
   refreshes.old.values().some((objects) => {
-    const known = new Set(objects.map(({ fingerprint }) => fingerprint));
-    return objects.some((object) => fingerprintsAt(refreshes, object)[1].some((each) => !known.has(each)));
+    const isOther = (refreshed: RefreshedObject) => !objects.some(({ matches }) => matches(refreshed));
+    return objects.some((object) => objectsAt(refreshes, object).after.some(isOther));
   });
 
 /** Whether only the new log has an object at this address, and `terraform state mv` cannot have put it there. */
 export function isNewlyRefreshed(refreshes: Refreshes, place: StateAddress): boolean {
-  const [before, after] = fingerprintsAt(refreshes, place);
+  const { before, after } = objectsAt(refreshes, place);
   if (before.length > 0 || after.length === 0) return false;
 
-  const mayHaveMoved = (object: RefreshedObject) =>
-    after.includes(object.fingerprint) && fingerprintsAt(refreshes, object)[1].length === 0;
+  const mayHaveMoved = (object: OldObject) =>
+    objectsAt(refreshes, object).after.length === 0 && after.some(object.matches);
   return !refreshes.old.values().some((objects) => objects.some(mayHaveMoved));
 }
 
-/** Whether the new log has the object of a resource in the old plan. `address` is its address in state. */
-export function isStillRefreshed(refreshes: Refreshes, resource: Resource, address: string): boolean {
-  const [before, after] = fingerprintsAt(refreshes, { stack: resource.stack, address });
-  // If the start of the old log is cut off, the resource itself may show its ID.
-  if (before.length === 0) return after.some((each) => hasFingerprint(resource, each));
-  return before.every((each) => after.includes(each));
+/** Whether the new log has every object that the old plan had at this address. */
+export function isStillRefreshed(refreshes: Refreshes, place: StateAddress): boolean {
+  const { before, after } = objectsAt(refreshes, place);
+  return before.every(({ matches }) => after.some(matches));
 }

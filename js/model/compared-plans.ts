@@ -6,10 +6,10 @@ import type { PlanCause, Resource } from "./report.js";
 /**
  * How a destructive change differs between two plans.
  *
- * - `new`: only the new plan destroys the resource.
+ * - `new`: only the new plan destroys the resource, or it loses data in an update instead of being destroyed.
  * - `now-deleted`, `now-replaced`: both plans destroy it, with different actions.
  * - `open`: the new plan is inconclusive.
- * - `gone`: the resource is no longer destroyed, or no longer loses data in an update.
+ * - `gone`: the resource is no longer destroyed, and loses no data in an update.
  * - `same`: both plans have the same action.
  */
 export type Fate = "new" | "now-deleted" | "now-replaced" | "same" | "open" | "gone";
@@ -29,9 +29,10 @@ export interface Loss {
 
 /**
  * Why a plan comparison is inconclusive. `applied` means that the old input is the log of an apply, or that a
- * resource that it creates now exists. No other apply can be detected.
+ * resource that it creates now exists. No other apply can be detected. `no-overlap` means that the plans have no
+ * resource in common, but one of them lists only its changes.
  */
-export type Obstacle = "refused" | "other-tool" | "other-stack" | "incomplete" | "applied";
+export type Obstacle = "refused" | "other-tool" | "other-stack" | "no-overlap" | "incomplete" | "applied";
 
 /** The differences between two plans, as plain data. Resources are shared with the input reports. */
 export interface ComparedPlans {

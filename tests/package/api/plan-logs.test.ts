@@ -1,7 +1,8 @@
-// Two logs of `terraform plan`, which name unchanged objects only in their `Refreshing state...` lines.
+// Plans against a later log of `terraform plan`, which names unchanged objects only in its `Refreshing state...` lines.
 
 import { expect, test } from "vitest";
 import { comparePlans, type Fate, type Obstacle, plansToMarkdown, review } from "whyreplace";
+import { type Planned, planOf, REPLACE } from "../../support/plans.js";
 
 const refresh = (address: string, id: string) => `${address}: Refreshing state... [id=${id}]\n`;
 const [DB, QUEUE] = [refresh("t.db", "db-1"), refresh("t.queue", "queue-1")];
@@ -43,9 +44,19 @@ test.each<[name: string, old: string, now: string, obstacle: Obstacle | null, fa
   ],
   ["a removed block", LOG, QUEUE + plan(0, 0, 0, FORGOTTEN), null, "gone"],
   ["no such lines in the new log", LOG, NO_CHANGES, null, "gone"],
-  ["no such lines in the old log", REPLACEMENT, QUEUE + NO_CHANGES, null, "gone"],
+  ["no such lines in the old log", REPLACEMENT, DB + NO_CHANGES, null, "gone"],
+  ["that, and no line for the object", REPLACEMENT, QUEUE + NO_CHANGES, null, "open"],
+  ["that, and an unrelated update", REPLACEMENT, DB + QUEUE + UPDATE, null, "gone"],
+  ["no such lines, and no common change", REPLACEMENT, UPDATE, "no-overlap", "open"],
+  ["no common change with a whole log", LOG, UPDATE, "no-overlap", "open"],
   ["an old log without its start", QUEUE + REPLACEMENT, DB + QUEUE + NO_CHANGES, null, "gone"],
-  ["that, and another ID", QUEUE + REPLACEMENT, refresh("t.db", "db-2") + QUEUE + NO_CHANGES, null, "open"],
+  [
+    "that, and another ID",
+    QUEUE + REPLACEMENT,
+    refresh("t.db", "db-2") + QUEUE + NO_CHANGES,
+    "other-stack",
+    "open",
+  ],
   [
     "a data source with another ID",
     refresh("module.m.data.t.now", "1") + LOG,
@@ -98,4 +109,49 @@ test("no output has a refreshed ID", () => {
   const [old, now] = [review(LOG), review(`${DB}${refresh("t.queue", "queue-2")}${NO_CHANGES}`)];
   const plans = comparePlans(old, now);
   expect(JSON.stringify([old, now, plans]) + plansToMarkdown(plans)).not.toMatch(/queue-\d/);
+});
+
+const db = (before: object, actions = REPLACE, resource = {}): Planned => ({
+  address: "t.db",
+  actions,
+  before: JSON.stringify(before),
+  after: actions === REPLACE ? "{}" : "null",
+  resource,
+});
+const KEPT: Planned = {
+  address: "t.queue",
+  actions: ["no-op"],
+  before: '{"id": "queue-1"}',
+  after: '{"id": "queue-1"}',
+};
+const NEW: Planned = { address: "t.orders", actions: ["create"], after: "{}" };
+const ID = { id: "db-1" };
+const BY_NAME = "t.db: Refreshing state... [name=db]\n";
+
+test.each<[name: string, old: Planned[], lines: string, obstacle: Obstacle | null, fate: Fate]>([
+  ["the same ID", [db(ID), KEPT], DB + QUEUE, null, "gone"],
+  ["another ID", [db(ID), KEPT], refresh("t.db", "db-2") + QUEUE, "other-stack", "open"],
+  ["no line for the object", [db(ID, ["delete"]), KEPT], QUEUE, null, "open"],
+  ["no lines", [db(ID), KEPT], "", null, "gone"],
+  ["another project", [db(ID), KEPT], refresh("t.other", "db-1"), "other-stack", "open"],
+  ["a masked ID of a neighbor", [db(ID), KEPT], DB + refresh("t.queue", "***"), null, "gone"],
+  ["a name for an object without an ID", [db({ arn: "arn:db", name: "db" })], BY_NAME, null, "gone"],
+  ["a name for an object with a numeric ID", [db({ id: 7, name: "db" })], BY_NAME, null, "gone"],
+  ["no line for an object without an ID", [db({ name: "db" }), KEPT], QUEUE, null, "open"],
+  ["an applied creation", [db(ID), NEW], DB + refresh("t.orders", "o-1"), "applied", "open"],
+  ["a move in the state", [db(ID, ["delete"]), NEW, KEPT], refresh("t.orders", "db-1") + QUEUE, null, "open"],
+  ["only the successor of a deposed object", [db({}, ["delete"], { deposed: '"5f"' })], DB, null, "open"],
+])("JSON, and then a log with %s", (_, old, lines, obstacle, fate) => {
+  const plans = comparePlans(review(planOf(old)), review(lines + NO_CHANGES));
+  expect([plans.obstacle, plans.losses.map((loss) => loss.fate)]).toEqual([obstacle, [fate]]);
+});
+
+test("an object that was deleted outside Terraform shows no apply", () => {
+  const vanished = { ...NEW, actions: ["delete"], before: '{"id": "o-1"}', after: "null" };
+  const old = review(planOf([db(ID), NEW], { drift: [vanished] }));
+  expect(comparePlans(old, review(DB + refresh("t.orders", "o-1") + NO_CHANGES)).obstacle).toBeNull();
+});
+
+test("two texts without a common change get the remedy", () => {
+  expect(plansToMarkdown(comparePlans(review(REPLACEMENT), review(UPDATE)))).toMatchSnapshot();
 });

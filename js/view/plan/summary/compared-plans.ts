@@ -14,7 +14,7 @@ import { groupBy, truncate } from "../../../text/collections.js";
 import { pluralize } from "../../../text/strings.js";
 import { diagnosticRows } from "../../diagnostics.js";
 import { limitOf } from "../../limits.js";
-import { code, joinRich, rich } from "../../rich-text.js";
+import { code, fromMarkup, joinRich, rich } from "../../rich-text.js";
 import type { PlanAlert, PlanSummary, PlanView, RichText, ViewOptions } from "../../types.js";
 import { outlineOf } from "../outline/outline.js";
 import { sectionRows } from "../outline/stack-rows.js";
@@ -29,30 +29,39 @@ const OBSTACLE_TEXT = {
   "other-tool": "These plans cannot be compared: they come from different tools.",
   "other-stack":
     "These plans cannot be compared: their resources or resource IDs differ. They may belong to different stacks, or an apply may have run between them.",
+  "no-overlap":
+    "These plans cannot be compared: they change no resource in common. If they belong to one stack, include the `Refreshing state...` lines, or compare saved plans as JSON.",
   incomplete: "At least one plan is incomplete. It may omit changes, including destructive ones.",
   applied:
     "Changes were applied between these plans. Resources that the previous plan destroys may already be gone.",
 } satisfies Record<Obstacle, string>;
 
-export const CHANGED_FATE = {
-  "now-deleted": "Now destroyed instead of replaced",
-  "now-replaced": "Now replaced instead of destroyed",
-} satisfies Partial<Record<Fate, string>>;
-
 const withFate = ({ losses }: ComparedPlans, ...fates: Fate[]): Loss[] =>
   losses.filter(({ fate }) => fates.includes(fate));
 
+type Category = [title: string, resources: Resource[]];
+
+const withFateNow = (plans: ComparedPlans, fate: Fate): Resource[] =>
+  withFate(plans, fate).flatMap((loss) => loss.new ?? []);
+
+const newLosses = (plans: ComparedPlans): Resource[] => [
+  ...withFateNow(plans, "new"),
+  ...plans.newChanges.filter(isLost),
+];
+
+/** Returns the changes that the headline counts as new or remaining, by title. */
+export const destructiveCategories = (plans: ComparedPlans): Category[] => [
+  ["New destructive changes", newLosses(plans)],
+  ["Now destroyed instead of replaced", withFateNow(plans, "now-deleted")],
+  ["Now replaced instead of destroyed", withFateNow(plans, "now-replaced")],
+  ["Remaining from the previous plan", withFateNow(plans, "same")],
+];
+
 /** Returns the changes of the new plan by section title. */
-function categoriesOf(plans: ComparedPlans): [title: string, resources: Resource[]][] {
-  const current = (fate: Fate) => withFate(plans, fate).flatMap((loss) => loss.new ?? []);
-  return [
-    ["New destructive changes", [...current("new"), ...plans.newChanges.filter(isLost)]],
-    [CHANGED_FATE["now-deleted"], current("now-deleted")],
-    [CHANGED_FATE["now-replaced"], current("now-replaced")],
-    ["Remaining from the previous plan", current("same")],
-    ["Other new changes", plans.newChanges.filter((resource) => !isLost(resource))],
-  ];
-}
+const categoriesOf = (plans: ComparedPlans): Category[] => [
+  ...destructiveCategories(plans),
+  ["Other new changes", plans.newChanges.filter((resource) => !isLost(resource))],
+];
 
 export function comparisonSummary(plans: ComparedPlans, options: ViewOptions = {}): PlanSummary {
   const { obstacle } = plans;
@@ -85,13 +94,13 @@ export function comparisonSummary(plans: ComparedPlans, options: ViewOptions = {
 function obstacleAlert(obstacle: Obstacle, unconfirmed: readonly Loss[]): PlanAlert {
   const named = obstacle === "applied" ? unconfirmed.flatMap(({ old }) => old ?? []) : [];
   const details = named.length > 0 ? [nameList(named)] : [];
-  return { ...planAlert("obstacle", "danger", [OBSTACLE_TEXT[obstacle]]), details };
+  return { ...planAlert("obstacle", "danger", fromMarkup(OBSTACLE_TEXT[obstacle])), details };
 }
 
 function comparisonHeadline(plans: ComparedPlans): string {
   const isCertain = plans.obstacle === null;
   const counts = Object.entries({
-    new: withFate(plans, "new").length + plans.newChanges.filter(isLost).length,
+    new: newLosses(plans).length,
     remaining: withFate(plans, "same", "now-deleted", "now-replaced").length,
     unconfirmed: withFate(plans, "open").length,
     [isCertain ? "resolved" : "no longer planned"]: withFate(plans, "gone").length,
