@@ -159,6 +159,12 @@ describe("files", () => {
       "Now destroyed instead of replaced: store_db.main",
       "An export, or a link to the report, has only the new plan.",
     ]);
+
+    const names = () => page.locator(".previous-plan p").first().innerText();
+    await shown.after(() => button("Swap").click());
+    expect(await names()).toBe("Previous plan: new.json. New plan: plan.json.");
+    await shown.after(() => button("Undo").click());
+    expect(await names()).toBe("Previous plan: plan.json. New plan: new.json.");
   });
 
   test("two unrelated plans are separate stacks, so that the first one's data loss is shown", async () => {

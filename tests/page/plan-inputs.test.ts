@@ -1,9 +1,12 @@
 // Loading a plan into the page, and replacing it with another.
 /** @module-tag browser */
 
-import { readFileSync } from "node:fs";
-import { describe, expect, test } from "vitest";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { review } from "whyreplace";
+import { FIELD_LIMIT } from "../../www/src/engine/source.js";
 import { oneLine, PageInspector, sharedInspector } from "../support/browser/inspector.js";
 import { recordToasts, violations } from "../support/browser/page.js";
 import { alikePlan, calmPlan, ROWS, TOTALS, terraformPlan } from "../support/browser/plan.js";
@@ -219,6 +222,46 @@ describe("the comparison with the previous plan", () => {
     await shown.after(() => offer.click());
     expect(oneLine(await comparison.innerText())).toMatch(/1 resolved.*store_topic\.orders/);
     expect(await shown.rules()).toContain("secret");
+  });
+
+  test("follows Undo", async () => {
+    await inspector.show();
+    await inspector.show(FIXED);
+    await shown.after(() => page.locator("#undo").click());
+    expect(await offer.count()).toBe(0);
+
+    await inspector.show(`${FIXED}\n`);
+    await shown.after(() => offer.click());
+    expect(await comparison.innerText()).toContain("1 resolved");
+  });
+
+  test.each([
+    ["small", ""],
+    ["large", " ".repeat(FIELD_LIMIT)],
+  ])("is offered after a %s file that the next plan overwrites", async (_, padding) => {
+    const path = join(mkdtempSync(join(tmpdir(), "whyreplace-")), "plan.json");
+    onTestFinished(() => rmSync(dirname(path), { recursive: true }));
+    await page.getByRole("button", { name: "Plan", exact: true }).click();
+    for (const plan of [terraformPlan(), FIXED]) {
+      writeFileSync(path, plan + padding);
+      await shown.after(() => page.locator("#open-files").setInputFiles(path));
+    }
+
+    await shown.after(() => offer.click());
+    expect(await comparison.innerText()).toContain("1 resolved");
+  });
+
+  test("names every change that it counts", async () => {
+    const logs = (name: string, days: number) =>
+      updated(
+        `aws_cloudwatch_log_group.${name}`,
+        '{"retention_in_days": 365}',
+        `{"retention_in_days": ${days}}`,
+      );
+    await inspector.show(planOf([{ ...logs("a", 365), actions: REPLACE }, logs("b", 7), logs("c", 7)]));
+    await inspector.show(planOf([logs("a", 7), logs("b", 7), logs("c", 400), logs("d", 7)]));
+    await shown.after(() => offer.click());
+    expect(await inspector.texts(".previous-plan :is(summary, p:not(.note))")).toMatchSnapshot();
   });
 
   test("redacts a value that only the previous plan marks as sensitive", async () => {

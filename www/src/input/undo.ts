@@ -6,11 +6,12 @@ import type { Example } from "../examples/examples.js";
 import type { RulesController } from "../rules/controller.js";
 import type { Context } from "../ui/context.js";
 import { History } from "./history.js";
+import type { OpenedPlans } from "./opened-plans.js";
 import type { Opener } from "./opener.js";
 import type { Panels } from "./panels.js";
 import type { RemedyTrial, TriedRemedy } from "./remedy.js";
 import type { ResourceSettings } from "./resource-settings.js";
-import { NEW_SCOPE, type SettingsScope } from "./settings-scope.js";
+import type { SettingsScope } from "./settings-scope.js";
 import type { InactiveTab, Tabs } from "./tabs.js";
 
 /** Everything that undo restores. */
@@ -19,6 +20,13 @@ interface Snapshot extends Inputs {
   inactiveTab: InactiveTab;
   isEmptyPlanChosen: boolean;
   tried: TriedRemedy | undefined;
+}
+
+/** It is restored with its snapshot, but a change to it is no undo step. */
+interface Provenance {
+  scope: SettingsScope;
+  openedPlans: OpenedPlans;
+  fileNames: string[];
 }
 
 interface UndoOwner {
@@ -30,6 +38,7 @@ interface UndoOwner {
   readonly settings: ResourceSettings;
   readonly tabs: Tabs;
   example: Example | undefined;
+  openedPlans: OpenedPlans;
   set(inputs: Partial<Inputs>): void;
 }
 
@@ -38,8 +47,7 @@ export class Undo {
   /** Says what the last step has discarded, if the user may not have meant to. */
   lossNotice: string | undefined;
 
-  /** A scope is restored with its snapshot, but a change to it is no undo step. */
-  readonly #scopes = new WeakMap<Snapshot, SettingsScope>();
+  readonly #provenance = new WeakMap<Snapshot, Provenance>();
 
   constructor(private readonly input: UndoOwner) {}
 
@@ -82,7 +90,7 @@ export class Undo {
   }
 
   #snapshot(): Snapshot {
-    const { context, example, tabs, remedy, settings } = this.input;
+    const { context, example, tabs, remedy, settings, openedPlans, opener } = this.input;
     const snapshot = {
       ...inputsOf(context.host),
       example,
@@ -90,7 +98,7 @@ export class Undo {
       isEmptyPlanChosen: tabs.isEmptyPlanChosen,
       tried: remedy.tried,
     };
-    this.#scopes.set(snapshot, settings.scope);
+    this.#provenance.set(snapshot, { scope: settings.scope, openedPlans, fileNames: opener.fileNames });
     return snapshot;
   }
 
@@ -110,7 +118,12 @@ export class Undo {
     input.example = example;
     input.tabs.inactive = inactiveTab;
     input.tabs.isEmptyPlanChosen = isEmptyPlanChosen;
-    input.settings.scope = this.#scopes.get(snapshot) ?? NEW_SCOPE;
     input.remedy.tried = tried;
+
+    const provenance = this.#provenance.get(snapshot);
+    if (provenance === undefined) return;
+    input.settings.scope = provenance.scope;
+    input.openedPlans = provenance.openedPlans;
+    input.opener.fileNames = provenance.fileNames;
   }
 }
