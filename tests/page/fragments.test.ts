@@ -36,6 +36,12 @@ test("data loss is stated below the note", async () => {
   expect((await summary())[2]).toMatch(/data loss: aws_db_instance\.main will be replaced/i);
 });
 
+test("a headline that says Incomplete input is followed by the reason", async () => {
+  const blocks = ["a", "b"].map((type) => block(planText("replace", [FORCING], type)));
+  await inspector.show(blocks.join("\n\n"));
+  expect((await summary()).slice(0, 2)).toMatchSnapshot();
+});
+
 test("a saved report keeps its totals and its reasons", async () => {
   await inspector.show(JSON.stringify(review(FORCING)));
   expect((await summary()).join()).toMatch(/Incomplete input.*1 to replace/);

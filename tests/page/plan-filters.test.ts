@@ -3,6 +3,7 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { review } from "whyreplace";
 import { sharedInspector } from "../support/browser/inspector.js";
 import { alikePlan, ROWS } from "../support/browser/plan.js";
 import { root } from "../support/cascades.js";
@@ -121,4 +122,22 @@ test("a filter that hides every match says so, and a fold counts the members tha
   await inspector.search("store_bucket");
   await page.getByRole("button", { name: "Show them" }).click();
   await expect.poll(inspector.addresses).toEqual(["store_bucket.logs"]);
+});
+
+test("a saved report says why a search may find nothing, and can open the plan", async () => {
+  const plan = planOf(
+    ["a", "b"].map((name) => updated(`t.${name}`, '{"n": 1, "team": "atlas"}', '{"n": 2, "team": "atlas"}')),
+  );
+  const caveat = page.locator("#list").getByText("A saved report has no unchanged values.");
+  await inspector.show(JSON.stringify(review(plan)));
+  await inspector.search("atlas");
+  await caveat.waitFor();
+
+  await page
+    .locator("#open-files")
+    .setInputFiles({ name: "plan.json", mimeType: "", buffer: Buffer.from(plan) });
+  await page.locator(".source.saved").waitFor({ state: "detached" });
+  await inspector.search("nowhere");
+  await expect.poll(() => inspector.texts(".match-count")).toEqual(["0 matches"]);
+  expect(await caveat.count()).toBe(0);
 });

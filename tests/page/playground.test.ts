@@ -72,6 +72,42 @@ test.each([
   expect(await top()).toBe(before);
 });
 
+test.each([
+  ["old", "Old"],
+  ["new", "New"],
+])("without %s, no note says that a rule matches nothing", async (side, name) => {
+  const page = await playground("", {
+    ...DOCUMENTS,
+    rules: { "*": { replicas: "immutable", zone: "immutable" } },
+  });
+  const notes = page.locator("[data-code=rule-unused]");
+  expect(await notes.count()).toBe(1);
+
+  await fillEditor(page.locator(`#${side}-field`), " ");
+  await page.getByText(`Waiting for ${name}.`).waitFor();
+  await expect.poll(() => notes.count()).toBe(0);
+});
+
+test.each([["immutable"], ["decrease-only", "computed"]])(
+  "on a phone, the menus show all of %s",
+  async (...words) => {
+    const page = await playground("", { ...DOCUMENTS, rules: { "*": { replicas: words } } }, 343);
+    const missingWidths = await page.locator(".menus select").evaluateAll((all) =>
+      all.map((menu) => {
+        const { width } = menu.getBoundingClientRect();
+        Object.assign(menu.style, {
+          position: "fixed",
+          width: "auto",
+          maxWidth: "none",
+          fieldSizing: "content",
+        });
+        return Math.max(0, Math.floor(menu.getBoundingClientRect().width - width));
+      }),
+    );
+    expect(missingWidths).toEqual([0, 0]);
+  },
+);
+
 test("a bar that has only its buttons takes no line of its own", async () => {
   const page = await playground("");
   const topOf = async (selector: string) => (await page.locator(selector).boundingBox())?.y ?? Number.NaN;

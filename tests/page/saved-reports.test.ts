@@ -137,12 +137,18 @@ describe("an invalid report", () => {
     Reflect.set(inner, place.at(-1) ?? "", value);
     return report;
   };
+  const NO_REPORT = "expected the output of whyreplace --json. To show a plan, set plan instead of report.";
   const finding = (at: number, field: string) => ["findings", at, field];
   test.each<[name: string, report: () => unknown, message: string]>([
-    ["a text that is no JSON", () => "<b>no</b>", "the report must be JSON."],
-    ["the text of a number", () => "3", "the report must be an object."],
-    ["an empty object", () => ({}), "schema must be 1."],
-    ["an invalid version", withAt(["schema"], 0), "schema must be 1."],
+    ["a text that is no JSON", () => "<b>no</b>", NO_REPORT],
+    ["the text of a number", () => "3", NO_REPORT],
+    ["a plan", () => terraformPlan(), NO_REPORT],
+    [
+      "a truncated report",
+      () => '{"schema": 2,',
+      "the report must be JSON, but it is truncated at line 1, column 14.",
+    ],
+    ["an invalid version", withAt(["schema"], 0), "schema must be 1 or 2."],
     ["no findings", withAt(["findings"], {}), "findings must be a list."],
     [
       "a plan without resources",
@@ -175,6 +181,16 @@ describe("an invalid report", () => {
     await set(pair());
     await shown.page.locator(".verdict").waitFor();
     expect(await failure.count()).toBe(0);
+  });
+
+  test("leaves no earlier verdict for a screen reader", async () => {
+    await show(pair());
+    const status = () => shown.page.locator("#status").innerText();
+    await expect.poll(status).not.toBe("");
+
+    await set({ error: "Not found" });
+    await shown.page.locator(".failure").waitFor();
+    expect(await status()).toBe("");
   });
 
   test("a number is refused like any other input of the wrong type", async () => {

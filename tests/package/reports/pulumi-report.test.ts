@@ -81,6 +81,16 @@ test("components and default providers are named without a warning, and stay in 
   expect(toMarkdown(plan)).toMatchSnapshot();
 });
 
+test("a title counts a removed component, as the totals do", () => {
+  const role = (name: string) => ({ op: "delete", type: "aws:iam/role:Role", name, old: { inputs: {} } });
+  const plan = preview([
+    role("a"),
+    role("b"),
+    { op: "delete", type: "shop:index:Link", name: "c", old: COMPONENT },
+  ]);
+  expect(toMarkdown(plan).match(/\d+ (?:destructive changes|to destroy)/g)).toMatchSnapshot();
+});
+
 describe("default providers", () => {
   const provider = (name: string) => ({
     op: "create",

@@ -47,6 +47,7 @@ export function planView(plan: PlanController, result: Result & { plan: PlanResu
       ?data-filtered=${plan.isFiltered} ?data-long=${isLong} @focusin=${plan.bar.uncover}>
       ${keyed(plan.version, stacksView(plan, overview))}
       ${showIf(plan.hidesAllMatches, hiddenMatchesView(plan))}
+      ${plan.searchCaveat && html`<p class="note">${plan.searchCaveat}</p>`}
       ${showIf(next !== null, html`<p class="note">Loading more changes…</p>`)}
     </div>`;
 }

@@ -53,7 +53,7 @@ function withFragmentNotes(report: PlainPlan, options: ViewOptions): Diagnostic[
   const [first, ...others] = all.filter(isFragmentError);
   if (first === undefined || !isQuiet(report, options)) return all;
 
-  const note = incompletenessNote([first, ...others], report);
+  const note = incompletenessNote([first, ...others], report, options);
   return all.filter((each) => !others.includes(each)).map((each) => (each === first ? note : each));
 }
 

@@ -24,7 +24,6 @@ export const UNNAMED_TITLE = "Pasted lines";
 // A report has one code for every kind of incomplete text, so only the messages tell these kinds apart.
 const CONTRADICTION = /the summary (?:has|counts)|the closing line counts|the log applies|were not read/;
 const BETTER_INPUT = /`cdk\.out`|`cdk diff --strict`|`--security-only`/;
-const WORTH_KEEPING = [CONTRADICTION, BETTER_INPUT];
 const ASSUMED_UPDATE = /may be a replacement/;
 
 const isUnnamed = ({ address }: Resource): boolean => address === UNKNOWN_ADDRESS;
@@ -64,14 +63,23 @@ function mayHideReplacement(report: PlainPlan): boolean {
   );
 }
 
-/** Merges a report's notes on why it is incomplete into one, which gives no reason unless the user can act on it. */
+/**
+ * Merges a report's notes on why it is incomplete into one. It gives a reason only if the user can act on it, or the
+ * page's heading says "Incomplete input".
+ */
 export function incompletenessNote(
   notes: Readonly<[Diagnostic, ...Diagnostic[]]>,
   report: PlainPlan,
+  { surface }: ViewOptions,
 ): Diagnostic {
   const hasRelativePaths = isText(report) && report.resources.some(isUnnamed);
 
-  const kept = notes.find((each) => WORTH_KEEPING.some((pattern) => pattern.test(diagnosticMessage(each))));
+  const noteWith = (...patterns: RegExp[]) =>
+    notes.find((each) => patterns.some((pattern) => pattern.test(diagnosticMessage(each))));
+  const needsReason = surface === "page" && soleAction(report) === null;
+  const reason = needsReason ? (noteWith(ASSUMED_UPDATE) ?? notes[0]) : undefined;
+
+  const kept = noteWith(CONTRADICTION, BETTER_INPUT) ?? reason;
   if (kept) return hasRelativePaths ? { ...kept, notes: [...kept.notes, "Paths may be nested."] } : kept;
 
   const subject = report.resources.length === 1 ? "this" : "an update";
