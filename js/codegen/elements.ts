@@ -28,8 +28,7 @@ export function keyedElementsOf(root: RuleNode): KeyedElements {
 
 function visit(node: RuleNode, { cost: inherited, list }: Above, found: KeyedElements) {
   const cost = node.cost ?? inherited;
-  const countsAlways = list !== null && node.costRules.some((rule) => alwaysCounts(rule, list));
-  if (countsAlways && isForcing(node.cost)) found.alwaysCounted.add(node);
+  if (list !== null && isForcing(node.cost) && isAlwaysCounted(node, list)) found.alwaysCounted.add(node);
 
   for (const member of membersOf(node)) visit(member, { cost, list }, found);
 
@@ -42,11 +41,11 @@ function visit(node: RuleNode, { cost: inherited, list }: Above, found: KeyedEle
   }
 }
 
-/** Null if a key forces replacement, or no member does. A key's cost that is not exact answers nothing. */
+/** Null if a key forces replacement, or no member needs an answer. A key's cost that is not exact answers nothing. */
 function answerFor(element: RuleNode, list: PatternRule, listCost: Cost) {
   const keys = keyNames(list).map((name) => element.keys.get(name) ?? element.others);
   const isFixed = keys.some((key) => isForcing(key?.cost ?? element.cost ?? listCost) && !key?.isInexact);
-  if (isFixed || !membersOf(element).some(canForce)) return null;
+  if (isFixed || !membersOf(element).some((member) => needsAnswer(member, list))) return null;
 
   const isNamed = ({ steps, isFallback }: PatternRule) => !isFallback && isKey(steps.at(-1));
   const isMutable = (key: RuleNode | null) =>
@@ -64,8 +63,13 @@ function alwaysCounts({ steps, isFallback }: PatternRule, list: PatternRule): bo
 
 const isForcing = (cost: Cost | null): boolean => cost !== null && cost !== "mutable";
 
-const canForce = (node: RuleNode): boolean =>
-  isForcing(node.cost) || [...membersOf(node), ...elementsOf(node)].some(canForce);
+const isAlwaysCounted = ({ costRules }: RuleNode, list: PatternRule): boolean =>
+  costRules.some((rule) => alwaysCounts(rule, list));
+
+function needsAnswer(node: RuleNode, list: PatternRule): boolean {
+  if (isForcing(node.cost) && !isAlwaysCounted(node, list)) return true;
+  return [...membersOf(node), ...elementsOf(node)].some((inner) => needsAnswer(inner, list));
+}
 
 const membersOf = ({ keys, others }: RuleNode): RuleNode[] => [...keys.values(), ...(others ? [others] : [])];
 

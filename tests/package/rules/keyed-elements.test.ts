@@ -75,9 +75,10 @@ describe.each(PROVIDER_LANGUAGES)("$language", ({ generate, preview }) => {
     }
   });
 
-  test("the error names the list and its key only if that has no cost", () => {
+  test("the error names the list and its key only if an answer is missing", () => {
     expect(sourceOf({ "*": UNSTATED })).toMatch(/ask_?about\(\["a", "a\[\*\]\.k"\]\)/i);
     expect(sourceOf({ "*": IN_PLACE })).not.toMatch(/ask_?about/i);
+    expect(sourceOf({ "*": { a: "keyed(k)", 'a[k="x"].v': "immutable" } })).not.toMatch(/ask_?about/i);
   });
 });
 
