@@ -7,8 +7,20 @@ import { isOneOf, type PatternRule, type Term } from "./terms.js";
 
 type PathKeywords = [path: string, keywords: string[]];
 
+/** Between two documents, this keyword only ends the inherited scope. */
+const END_OF_SCOPE = "ignore-remote";
+
 /** Returns the rules that generated code applies to a state without `_inputKeys`. */
 export const implementedRules = (root: RuleNode): string => ruleSetText(rulesBelow(root, "", false));
+
+/** The same without `write-only`. What differs only under these rules updates once. */
+export const rulesSeeingAdded = (root: RuleNode): string =>
+  ruleSetText(
+    rulesBelow(root, "", false).map(([path, keywords]) => [
+      path,
+      keywords.map((keyword) => (/^write-only\b/.test(keyword) ? END_OF_SCOPE : keyword)),
+    ]),
+  );
 
 /** The same for a state that `outputs()` wrote, in which a `write-only` value always equals its input. */
 export const rulesAfterOutputs = (root: RuleNode): string => ruleSetText(rulesBelow(root, "", true));
@@ -42,9 +54,8 @@ function rulesOf({ cost, scope, equality, isOneRule }: RuleNode): string[][] {
   const written = (term: Term) =>
     term.name === "default-of-empty" ? ["empty-is-missing", term.written] : term.written;
 
-  // An empty scope means that its keyword is unsupported, but it still ends the inherited scope. Write it as
-  // `ignore-remote`, which does only that between two documents.
-  const scopeKeywords = scope?.length === 0 ? ["ignore-remote"] : (scope ?? []).flatMap(written);
+  // An empty scope means that its keyword is unsupported, but it still ends the inherited scope.
+  const scopeKeywords = scope?.length === 0 ? [END_OF_SCOPE] : (scope ?? []).flatMap(written);
   const costAndScope = cost === null ? scopeKeywords : [cost, ...scopeKeywords];
   const normalizers = equality.flatMap(written);
 

@@ -370,6 +370,24 @@ describe.each(PROVIDER_LANGUAGES)("in $language", ({ generate, preview }) => {
     expect(result?.state).toEqual({ ...inputs, _inputKeys: { name: true } });
   });
 
+  test.each([undefined, "state", "inputs"] as const)(
+    "from a comparison with oldIs %s, a write-only input that an older state lacks updates once",
+    async (oldIs) => {
+      const rules = { "*": { password: ["write-only", "immutable"], "admin.pin": "write-only" } };
+      const old = { size: 1, admin: { name: "a" } };
+      const edits = [{ password: "new" }, { admin: { name: "a", pin: "7" } }].map((edit) => ({
+        ...old,
+        ...edit,
+      }));
+      const previews = edits.flatMap((news) =>
+        [stored(old), applied(news, old)].map((olds) => ({ olds, news })),
+      );
+
+      const [all = []] = await preview([{ source: generate(rules, compare(old, old, { oldIs })), previews }]);
+      expect(all.map(actionOf)).toEqual(["update", "same", "update", "same"]);
+    },
+  );
+
   test("no line is wider than the page's dialog", () => {
     const lines = new Set(runs.flatMap(({ source }) => source.split("\n")));
     expect([...lines].filter((line) => line.length > 100)).toEqual([]);

@@ -9,10 +9,10 @@ def without_omitted(old: Props, new: Props, rule: Rule) -> dict[str, int]:
     """Ignore the old properties that the new inputs omit."""
     given = {name for name in new if new[name] is not None or not rule.get("pulumi")}
     compared = [name for name in old if name in given or "optional" in own_rule(rule, name)]
-    return compare_keys({name: old[name] for name in compared}, new, rule)
+    return with_added_write_only({name: old[name] for name in compared}, new, rule)
 
 
 def with_added_write_only(old: Props, new: Props, rule: Rule) -> dict[str, int]:
-    """The old inputs may have lost a write-only value, so adding one only updates."""
+    """The state may lack a write-only value, so adding one only updates."""
     added = compare_keys(old, new, {**rule, "sees_added": True})
     return dict.fromkeys(added, UPDATE) | compare_keys(old, new, rule)

@@ -11,10 +11,10 @@ export function withoutOmitted(old: Props, now: Props, rule: Rule): Map<string, 
   const compared = Object.entries(old).filter(
     ([name]) => isGiven(name) || ownRule(rule, name).optional,
   );
-  return compareKeys(Object.fromEntries(compared), now, rule);
+  return withAddedWriteOnly(Object.fromEntries(compared), now, rule);
 }
 
-/** The old inputs may have lost a write-only value, so adding one updates, but does not replace. */
+/** The state may lack a write-only value, so adding one updates, but does not replace. */
 export function withAddedWriteOnly(old: Props, now: Props, rule: Rule): Map<string, number> {
   const actions = compareKeys(old, now, rule);
   const names = [...compareKeys(old, now, { ...rule, seesAdded: true }).keys()];
