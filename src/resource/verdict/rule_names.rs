@@ -59,6 +59,42 @@ pub fn type_names<'s>(set: &'s RuleTable, r#type: &str) -> Vec<&'s str> {
     all
 }
 
+/// Whether a name that does not select a manifest was probably meant to: one of its words is nearly the kind, and each other
+/// word fits the API version. `Service.serving.knative.dev` does not mean the built-in `Service`.
+pub fn nearly_names(name: &str, token: &str) -> bool {
+    let (name, token) = (name.to_lowercase(), token.to_lowercase());
+    let Some((api, kind)) = token.rsplit_once(':') else { return false };
+
+    let fits_api = |word: &str| {
+        let is_version =
+            word.strip_prefix('v').is_some_and(|rest| rest.starts_with(|first: char| first.is_ascii_digit()));
+        is_version || words(api).chain(API_WORDS).any(|known| is_typo_of(word, known))
+    };
+    let is_kind = |word: &str| {
+        let singulars = [word.strip_suffix('s'), word.strip_suffix("es")].into_iter().flatten();
+        let ends_in_y = word.strip_suffix("ies").is_some_and(|stem| kind.strip_suffix('y') == Some(stem));
+        ends_in_y || singulars.chain([word]).any(|form| is_typo_of(form, kind))
+    };
+    words(&name).any(is_kind) && words(&name).all(|word| is_kind(word) || fits_api(word))
+}
+
+/// They may accompany any kind.
+const API_WORDS: [&str; 3] = ["k8s", "io", "api"];
+
+fn words(name: &str) -> impl Iterator<Item = &str> {
+    name.split(['/', ':', '.']).filter(|word| !word.is_empty())
+}
+
+/// Two edits in a short word often give another kind, as in `TCPRoute` and `UDPRoute`.
+fn is_typo_of(word: &str, meant: &str) -> bool {
+    let allowed = match meant.len() {
+        0..4 => 0,
+        4..10 => 1,
+        _ => 2,
+    };
+    word.len().abs_diff(meant.len()) <= allowed && strsim::osa_distance(word, meant) <= allowed
+}
+
 fn listed<'s>(set: &'s RuleTable, name: &str) -> Option<&'s str> {
     set.named(name).next().map(|rules| rules.name.as_str()).filter(|name| *name != ANY_TYPE)
 }

@@ -1,20 +1,23 @@
 //! Chooses the rules for two documents by what is known of their type.
 //!
-//! A manifest gets the rules of its own kind. If the rule set has only one type, every other object borrows some of them:
+//! A manifest gets the rules of its own kind. If the rule set has only one type, every other object borrows some of them.
+//! So does an object whose kind a name nearly matches:
 //!
 //! ```text
 //! rule set              objects               the StatefulSet gets
 //! Deployment            Deployment too        the `secret` rules
 //! shop                  no such object        the `secret` rules, and those that force replacement
 //! Deployment, Service   any                   nothing
+//! StatefulSets, Service any                   the `secret` rules of the first, and those that force replacement
 //! ```
 
-use super::rule_names::{names_of, type_names};
+use super::rule_names::{names_of, nearly_names, type_names};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::path::Path;
 use resource_diff::name_list::listed;
 use resource_diff::rules::{ANY_TYPE, Cost, Rule, RuleTable, Rules, Scope, Term, Word, compile, names};
 use std::rc::Rc;
+use std::slice;
 
 const SECRET: Word = Word::Scope(Scope::Secret);
 
@@ -50,14 +53,18 @@ impl RuleSubject {
         let unused = self.unused_names(set);
         let borrowed = self.borrowed_rules(set, &unused);
         let rules = if borrowed.is_empty() { rules } else { rules.overridden_by(borrowed.clone()) };
-        SelectedRules { rules, problems, borrowed, unused_types: unused_warning(set, &unused) }
+        SelectedRules { rules, problems, borrowed, unused_types: self.unused_warning(set, &unused) }
     }
 
-    /// The rules that a generated provider implements. It serves one type, so it takes a rule set's only type whole, and
-    /// borrows nothing from any other.
+    /// The rules that a generated provider implements. It serves one type, so it takes whole the rules that a report would
+    /// only borrow: those of a rule set's only type, or of a misspelled kind.
     pub fn for_provider(&self, set: &RuleTable) -> Rules {
         match (self, only_type(set)) {
             (Self::Manifest { .. } | Self::Manifests(_), Some(only)) => rules_under(set, &[only]).0,
+            (Self::Manifest { own, .. }, None) => {
+                let misspelled = misspellings(&self.unused_names(set), own);
+                rules_under(set, &[names_of(set, None, own), misspelled].concat()).0
+            }
             (Self::Manifests(all), None) => {
                 let mut common = names_of(set, None, all);
                 common.retain(|name| all.iter().all(|r#type| type_names(set, r#type).contains(name)));
@@ -89,15 +96,30 @@ impl RuleSubject {
             (Self::Manifest { own, .. }, Some(only)) if names_of(set, None, own).is_empty() => {
                 [hiding_rules(set, &[only]), forcing_rules(set, unused)].concat()
             }
+            (Self::Manifest { own, .. }, _) => {
+                let misspelled = misspellings(unused, own);
+                // A cost for the same path under the right name takes precedence.
+                let stated = listed_rules(set, &names_of(set, None, own));
+                let mut forcing = forcing_rules(set, &misspelled);
+                forcing.retain(|rule| {
+                    !stated
+                        .iter()
+                        .any(|each| each.pattern == rule.pattern && each.is_users_cost_from(Cost::Mutable))
+                });
+                [hiding_rules(set, &misspelled), forcing].concat()
+            }
             // The whole input decides nothing. It hides what its objects hide, and finds the paths that match in none.
             (Self::Manifests(all), only) => {
-                let used = only.map_or_else(|| names_of(set, None, all), |only| vec![only]);
+                let used = only.map_or_else(
+                    || [names_of(set, None, all), misspellings(unused, all)].concat(),
+                    |only| vec![only],
+                );
                 let mut rules = hiding_rules(set, &used);
                 let others = listed_rules(set, &used).into_iter().filter(|rule| !rule.has(SECRET));
                 rules.extend(others.map(|rule| rule.keeping(&|_| false)));
                 rules
             }
-            (Self::Unstated | Self::Manifest { .. }, _) => Vec::new(),
+            (Self::Unstated, Some(_)) => Vec::new(),
         }
     }
 
@@ -108,6 +130,35 @@ impl RuleSubject {
         let used = names_of(set, None, all);
         names(set).filter(|name| !used.contains(name)).collect()
     }
+
+    fn unused_warning(&self, set: &RuleTable, unused: &[&str]) -> Option<Problem> {
+        let (Self::Manifest { all, .. } | Self::Manifests(all)) = self else { return None };
+        if unused.is_empty() {
+            return None;
+        }
+
+        let message =
+            format!("the rules for {} match no object's kind", listed(unused.iter().copied(), ", "));
+        let warning = Problem::new(Code::TypeUnused, message, None);
+        if only_type(set).is_some() {
+            let note =
+                "Only those that hide a value or force replacement apply. To apply all, name the type `*`.";
+            return Some(warning.with_note(note));
+        }
+
+        let meant = all.iter().find_map(|token| {
+            Some((*misspellings(unused, slice::from_ref(token)).first()?, token.rsplit_once(':')?.1))
+        });
+        let Some((name, kind)) = meant else { return Some(warning) };
+        Some(warning.with_note(format!(
+            "Did you mean `{kind}` for `{name}`? Only its rules that hide a value or force replacement apply."
+        )))
+    }
+}
+
+/// The `unused` names that nearly match one of these types.
+fn misspellings<'s>(unused: &[&'s str], tokens: &[String]) -> Vec<&'s str> {
+    unused.iter().copied().filter(|name| tokens.iter().any(|token| nearly_names(name, token))).collect()
 }
 
 /// The rules under some names, and then those for all types.
@@ -166,15 +217,4 @@ pub fn hidden_pattern(rule: &Rule, rules: &Rules) -> Option<Path> {
     let holds_secret =
         rule.words.iter().any(decodes) && rules.have_below(rules.at(&rule.pattern).level(), hides);
     holds_secret.then(|| rule.pattern.clone())
-}
-
-fn unused_warning(set: &RuleTable, unused: &[&str]) -> Option<Problem> {
-    if unused.is_empty() {
-        return None;
-    }
-
-    let message = format!("the rules for {} match no object's kind", listed(unused.iter().copied(), ", "));
-    let warning = Problem::new(Code::TypeUnused, message, None);
-    let note = "Only those that hide a value or force replacement apply. To apply all, name the type `*`.";
-    Some(if only_type(set).is_some() { warning.with_note(note) } else { warning })
 }
