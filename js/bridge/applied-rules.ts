@@ -32,6 +32,16 @@ export interface OptionPattern {
   steps: readonly PatternStep[] | null;
 }
 
+/** The path to the resource in each document. It is empty if that document is not wrapped. */
+export interface Wrappers {
+  /** In New. */
+  inputs: readonly PatternStep[];
+  /** In Old. */
+  response: readonly PatternStep[];
+  /** Whether all keys beside a wrapper belong to the resource, and not only those that both documents have. */
+  isMerged: boolean;
+}
+
 export interface AppliedRules {
   /** In each family of keywords, the first rule that ends at a path wins. */
   rules: AppliedRule[];
@@ -39,9 +49,7 @@ export interface AppliedRules {
   factSource: string | null;
   ignoreChanges: OptionPattern[];
   replaceOnChanges: OptionPattern[];
-  /** The path to the resource in each document. */
-  oldRoot: PatternStep[];
-  newRoot: PatternStep[];
+  wrappers: Wrappers;
 }
 
 export const appliedRulesOf = (comparison: Comparison): AppliedRules =>

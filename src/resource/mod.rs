@@ -24,6 +24,6 @@ pub use review::{
 };
 pub use verdict::{
     Documents, EarlierSecrets, NewIs, PairRules, PlanMetadata, PlanRules, ReadRules, ResourceDecision,
-    RuleSubject, StatedChanges, ThreeWay, TypeTokens, UPSTREAM_REASONS, Upstream, hidden_pattern, limits,
-    names_of, visible_part,
+    RuleSubject, StatedChanges, ThreeWay, TypeTokens, UPSTREAM_REASONS, Upstream, hidden_pattern, is_marked,
+    is_marked_path, is_seen, limits, names_of, visible_part,
 };

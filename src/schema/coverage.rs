@@ -4,14 +4,14 @@ use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;
 
-/// Rule and fact coverage of the keys that differ between two documents. Without cost rules or facts, an `update` may be a replacement.
+/// Rule and fact coverage of the keys that differ between two documents.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Coverage {
     /// The `type` option, or else the type that the documents state. Empty if there is neither.
     pub r#type: String,
-    /// Whether the user's rules or options say which changes force replacement.
+    /// Whether the user's rules or options give any key a cost, such as `mutable` or `immutable`.
     pub has_cost_rules: bool,
     /// The provider facts that apply, such as `aws 6.46.0`; null if none do.
     pub source: Option<String>,

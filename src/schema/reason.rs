@@ -176,8 +176,7 @@ words! { (test)
         /// A value differs inside this string, at the path of a rule that forces replacement. The detail has
         /// the keywords that would parse the string, separated by a space.
         RuleInString = "rule-in-string",
-        /// An update rests on this key, whose cost neither a rule nor a fact gives. None of the user's rules
-        /// can force replacement, so they may be incomplete.
+        /// Only in a saved report: an update rests on this key, whose cost neither a rule nor a fact gives.
         AssumedMutable = "assumed-mutable",
     }
 }

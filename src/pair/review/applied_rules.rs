@@ -24,9 +24,16 @@ pub struct AppliedRules {
     fact_source: Option<String>,
     ignore_changes: Vec<OptionPattern>,
     replace_on_changes: Vec<OptionPattern>,
-    /// The path to the resource in each document.
-    old_root: Vec<PatternStep>,
-    new_root: Vec<PatternStep>,
+    wrappers: Wrappers,
+}
+
+#[derive(Debug, Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Wrappers {
+    /// The path to the resource in New, and in Old.
+    inputs: Vec<PatternStep>,
+    response: Vec<PatternStep>,
+    is_merged: bool,
 }
 
 #[derive(Debug, Serialize)]
@@ -87,8 +94,11 @@ impl ReviewedPair {
             fact_source: facts.map(|applied| applied.facts.source.to_string()),
             ignore_changes: option_patterns(&options.ignore_changes),
             replace_on_changes: option_patterns(&options.replace_on_changes),
-            old_root: steps_of(&old_root.0),
-            new_root: steps_of(&new_root.0),
+            wrappers: Wrappers {
+                inputs: steps_of(&new_root.0),
+                response: steps_of(&old_root.0),
+                is_merged: self.aligned.is_merged,
+            },
         }
     }
 
@@ -222,8 +232,8 @@ fn argument_json(argument: &Literal) -> String {
 /// Only what comes from the documents is redacted. The user's own rules and options must work as they are written.
 impl Redact for AppliedRules {
     fn redact(&mut self, redaction: &Redaction) {
-        self.old_root.redact(redaction);
-        self.new_root.redact(redaction);
+        self.wrappers.response.redact(redaction);
+        self.wrappers.inputs.redact(redaction);
         for rule in self.rules.iter_mut().filter(|rule| rule.is_fallback) {
             rule.path.redact(redaction);
             rule.steps.redact(redaction);

@@ -24,11 +24,8 @@ const MAX_VALUE_BYTES: usize = 120;
 pub struct PairKeys {
     /// The type that the documents themselves state.
     stated_type: Option<String>,
-    /// The members of Old and of New that are compared. Each is empty unless that document was unwrapped.
-    old_root: String,
-    new_root: String,
-    /// Whether all keys beside such a member are compared too.
-    is_merged: bool,
+    /// Whether the user's rules or options can force replacement, so that the keys without a cost are mutable.
+    has_forcing_rules: bool,
     /// Whether keys of Old were renamed or moved, apart from unwrapping.
     has_converted_keys: bool,
     /// The key under which both documents have the resource. If there is one, `keys` also has its members.
@@ -66,7 +63,7 @@ struct UnchangedMember {
 }
 
 redact_fields! {
-    PairKeys: stated_type old_root new_root is_merged has_converted_keys wrapper keys;
+    PairKeys: stated_type has_forcing_rules has_converted_keys wrapper keys;
     TopLevelKey: path is_in_old is_in_new is_unchanged value cost size is_list match_keys unchanged;
     UnchangedMember: path value;
 }
@@ -91,9 +88,7 @@ impl ReviewedPair {
         let aligned = self.aligned();
         PairKeys {
             stated_type: aligned.stated.as_ref().map(|stated| stated.name.clone()),
-            old_root: aligned.old_root.to_string(),
-            new_root: aligned.new_root.to_string(),
-            is_merged: aligned.is_merged,
+            has_forcing_rules: self.has_forcing_rules(),
             has_converted_keys: aligned.has_converted_keys,
             wrapper: wrapper.unwrap_or_default().to_string(),
             keys,

@@ -8,6 +8,7 @@
 
 mod documents;
 mod entries;
+mod marked;
 mod option_path;
 mod plan_metadata;
 mod plan_mismatch;
@@ -20,6 +21,7 @@ mod three_way;
 mod undisplayed;
 
 pub use documents::{Documents, EarlierSecrets, limits};
+pub use marked::{is_marked, is_marked_path, is_seen};
 pub use plan_metadata::{NewIs, PlanMetadata, PlanMismatch, UPSTREAM_REASONS, Upstream};
 pub use resource::ResourceDecision;
 pub use rule_names::names_of;

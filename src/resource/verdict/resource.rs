@@ -241,9 +241,14 @@ impl ResourceDecision {
             .get_or_init(|| self.sites.contexts(SiteDecision::definitely_forces_replace).next().is_some())
     }
 
-    /// Whether the user says which changes force replacement.
+    /// Whether the user gives any key a cost.
     pub fn has_cost_rules(&self) -> bool {
         self.has_rules_from(Cost::Mutable)
+    }
+
+    /// Whether the user says which changes force replacement, so that all other keys are mutable.
+    pub fn has_forcing_rules(&self) -> bool {
+        self.has_rules_from(Cost::LOWEST_FORCING)
     }
 
     /// Whether the user's rules or options give a key at least this cost.

@@ -6,8 +6,9 @@ use whyreplace::schema::UnlistedKind;
 /// An accessor's output, for one resource if it takes one.
 pub type Accessor = fn(&Comparison, u32) -> String;
 
-pub const ACCESSORS: [(&str, Accessor); 49] = [
+pub const ACCESSORS: [(&str, Accessor); 50] = [
     ("depends_on_rules", |comparison, _| format!("{:?}", comparison.depends_on_rules())),
+    ("is_settled_by_rules", |comparison, id| comparison.is_settled_by_rules(id).to_string()),
     ("object_names", |comparison, _| format!("{:?}", comparison.object_names())),
     ("object", |comparison, _| format!("{:?}", comparison.object(0).map(|object| object.findings(0)))),
     ("is_unchanged", |comparison, id| comparison.is_unchanged(id).to_string()),

@@ -7,11 +7,11 @@ import { withoutOpenKeys } from "#package/model/open-keys.js";
 import type { ComparedResource } from "#package/model/report.js";
 import { isPlan } from "#package/model/resources.js";
 import { COMMENT_VIEW, renderMarkdown } from "#package/render/markdown/report.js";
-import { ASSUMED_WITHOUT_RULE } from "#package/view/pair/assumed.js";
+import { ASSUMED_WITHOUT_RULE } from "#package/view/pair/explanation.js";
 import { reportView } from "#package/view/report.js";
 import type { RichText } from "#package/view/types.js";
 
-/** Whether an outcome is an update, and the verdict does not name the keys that it assumes to be mutable. */
+/** Whether an outcome is an update, and the verdict does not state its assumption itself. */
 export function mayAssumeSilently(conclusion: Conclusion): boolean {
   if (hasReason(conclusion, "assumed-mutable")) return false;
 

@@ -1,7 +1,7 @@
 // The fields of a table row that depend on whether it belongs to a plan or to two documents.
 
 import type { DiffRow } from "whyreplace";
-import { assumedMutable, conclusionOf, possiblyWriteOnly } from "#package/model/conclusion.js";
+import { conclusionOf, possiblyWriteOnly } from "#package/model/conclusion.js";
 import { isServerSet } from "#package/model/differences.js";
 import { isSettledByTrial } from "#package/model/effects.js";
 import { isOmitted } from "#package/model/labels.js";
@@ -39,12 +39,10 @@ export function placeInPlan(resource: Resource, planned: Resource): RowPlacer {
 export function placeInPair(resource: Resource): RowPlacer {
   const conclusion = conclusionOf(resource);
   const onlyInNew = possiblyWriteOnly(conclusion);
-  const assumed = assumedMutable(conclusion);
 
   return ({ row, source, effect, isEngineKey = false, isMoot = false, isSchemaDetail = false }) => ({
     nesting: nestingOf(displayPath(row.label)),
     isOnlyInNew: onlyInNew.has(row.path),
-    needsAnswer: assumed.has(source.path),
     embeddedIn: row.embeddedIn,
     forcesAsPart: row.effect?.isOfWhole === true,
     isEngineKey,

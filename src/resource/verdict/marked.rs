@@ -1,0 +1,78 @@
+//! Tells whether the user has given a difference its cost. Without a rule that can force replacement, only that settles it.
+//!
+//! ```text
+//! rules                                         settled                 open
+//! tier: mutable                                 tier                    region
+//! tags.*: mutable                               adding `tags` whole
+//! disks: keyed(name), disks[*].name: mutable    adding a disk           the size of a disk
+//! ```
+
+use super::resource::ResourceDecision;
+use crate::schema::{Classification, SettledBy};
+use json_diff::json::NodeKind;
+use json_diff::kinds::ChangeKind;
+use json_diff::path::{Path, Step};
+use resource_diff::decide::{SiteContext, SiteDecision};
+use resource_diff::engine_keys::is_engine_key;
+use resource_diff::rules::{RuleState, Rules, Word};
+use resource_diff::syntax::cursor::Cursor;
+
+impl ResourceDecision {
+    /// Whether the tool sees a change to which the user has given no cost. It sees through normalizers if it `applies_rules`.
+    pub fn has_unmarked_change(&self, applies_rules: bool) -> bool {
+        let mut differences = self.sites.contexts(SiteDecision::is_difference);
+        differences.any(|(site, context)| is_seen(site.classification, applies_rules) && !is_marked(&context))
+    }
+}
+
+/// Whether a difference of this class is a change for the tool.
+pub fn is_seen(class: Classification, applies_rules: bool) -> bool {
+    let is_normalized = class.is_same() && class != Classification::Same(SettledBy::BuiltIn);
+    class.has_effect() || (is_normalized && !applies_rules)
+}
+
+/// Pulumi's own keys need no rule, because no provider compares them.
+pub fn is_marked(context: &SiteContext) -> bool {
+    if context.has_users_cost() || context.has_key(&is_engine_key) {
+        return true;
+    }
+
+    let (rules, path) = (context.differences.rules(), context.path());
+    let pattern = path.with_any_element();
+    if let Some(Step::Match(keys)) = path.0.last()
+        && context.site.kind != ChangeKind::Update
+    {
+        return keys.iter().all(|(key, _)| is_marked_path(rules, &below(&pattern, Step::Key(key.clone()))));
+    }
+    context.sides().into_iter().flatten().all(|value| has_only_marked_values(rules, &pattern, value))
+}
+
+/// For a value that differs only in a live object.
+pub fn is_marked_path(rules: &Rules, path: &Path) -> bool {
+    has_users_cost(&rules.at(path)) || has_users_cost(&rules.at(&path.with_any_element()))
+}
+
+fn has_only_marked_values(rules: &Rules, path: &Path, value: Cursor) -> bool {
+    let state = rules.at(path);
+    if has_users_cost(&state) {
+        return true;
+    }
+    if !state.leads_on() || !matches!(value.kind(), NodeKind::Map | NodeKind::List) {
+        return false;
+    }
+
+    let members = value.members().map(|(key, member)| (Step::Key(key), member));
+    let mut parts = members.chain(value.elements().map(|element| (Step::AnyElement, element))).peekable();
+    if parts.peek().is_none() {
+        return rules.have_below(state.level(), |word| matches!(word, Word::Cost(_)));
+    }
+    parts.all(|(step, part)| has_only_marked_values(rules, &below(path, step), part))
+}
+
+fn has_users_cost(state: &RuleState) -> bool {
+    state.resolved.cost.is_some() && !state.resolved.has_fallback_cost()
+}
+
+fn below(path: &Path, step: Step) -> Path {
+    Path([&path.0[..], &[step]].concat())
+}
