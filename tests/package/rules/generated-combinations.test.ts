@@ -434,10 +434,10 @@ const CASES: Case[] = [
     lives: [[applied({}, {}), { seed: "s" }, "replace"]],
   },
   {
-    name: "adding a write-only value to a state is no change",
+    name: "adding a write-only value to a state updates",
     rules: { seed: ["write-only", "immutable"] },
     oldIs: "state",
-    pairs: [[{}, { seed: "s" }, "same"]],
+    lives: [[stored({}), { seed: "s" }, "update"]],
   },
   {
     name: "optional excuses a member of a removed block, but no element",

@@ -33,6 +33,19 @@ interface Case {
   expected: Partial<Diff>[];
 }
 
+/** Unlike the core, generated code sends a `write-only` input that Old lacks. Undefined if no rule has that keyword. */
+function sendingWriteOnly(text: string, options: Options, { old, now }: Pair) {
+  if (!text.includes('"write-only"')) return undefined;
+
+  const rules = text.replaceAll('"write-only"', '"ignore-remote"');
+  const { changes, stables } = whyreplace.compare(old, now, {
+    ...options,
+    rules,
+    rulesApplied: true,
+  }).verdict;
+  return { changes, stables };
+}
+
 function verdictCase(rules: object, options: Options, pairs: Pair[]): Case {
   const text = JSON.stringify({ "*": rules });
   const compare = ({ old, now }: Pair) =>
@@ -41,7 +54,7 @@ function verdictCase(rules: object, options: Options, pairs: Pair[]): Case {
     const comparison = compare(pair);
     const { changes, replaces, stables, deleteBeforeReplace } = comparison.verdict;
     comparison.dispose();
-    return { changes, replaces, stables, deleteBeforeReplace };
+    return { changes, replaces, stables, deleteBeforeReplace, ...sendingWriteOnly(text, options, pair) };
   });
   return { rules: text, comparison: compare(pairs[0] as Pair), options, pairs, expected };
 }
@@ -57,12 +70,13 @@ function screenCase(rules: object, options: Options, pair: Pair): Case {
   const merged = supportedSuggestions(differences)
     .flatMap((suggestion) => [suggestion, ...suggestion.inside])
     .reduce((all, { path, rule }) => whyreplace.mergeRules(all, [{ "*": { [path]: rule } }]), text);
+  const sends = sendingWriteOnly(merged, options, pair)?.changes === true;
   return {
     rules: merged,
     comparison,
     options,
     pairs: [pair],
-    expected: [{ changes: action !== "no-op", replaces }],
+    expected: [{ changes: action !== "no-op" || sends, replaces }],
   };
 }
 
