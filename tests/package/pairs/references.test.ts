@@ -160,3 +160,24 @@ describe("an object in the place of its ID", () => {
     expect(report.correctedNew()).toBeNull();
   });
 });
+
+test.each<[unknown[], object[]]>([
+  [
+    ["sg-1", "sg-2"],
+    [{ id: "sg-1", peer: "sg-2" }, { id: "sg-2" }],
+  ],
+  [
+    ["a", "b"],
+    [{ arn: "a", name: "a" }, { arn: "b" }],
+  ],
+  [
+    [41, 42],
+    [{ id: 41 }, { id: 42 }],
+  ],
+])("the list %j is paired with %j", (scalars, objects) => {
+  const kinds = (old: unknown, now: unknown) => compared(old, now).rows.map(({ kind }) => kind);
+
+  expect(kinds(scalars, objects)).toEqual(["update", "update"]);
+  expect(kinds(objects, scalars)).toEqual(["update", "update"]);
+  expect(kinds(scalars, [{ id: "other" }, ...objects])).toEqual(["add", "update", "update"]);
+});

@@ -63,7 +63,7 @@ pub fn identity(document: &Document, element: NodeId) -> Option<[FeatureHash; 2]
     Some([member.key, member.value].map(|node| extend(0, document, node).to_be_bytes()))
 }
 
-fn is_informative(document: &Document, node: NodeId) -> bool {
+pub fn is_informative(document: &Document, node: NodeId) -> bool {
     !matches!(document.kind(node), NodeKind::Null | NodeKind::List | NodeKind::Map)
         && !document.node(node).has_mark
         && document.bytes(node) != b"\"\""

@@ -5,9 +5,10 @@
 //! values. The time is O(n log n) in the size of the lists.
 
 use super::DocumentRefs;
-use super::fingerprint::{Fingerprint, identity};
+use super::fingerprint::{Fingerprint, identity, is_informative};
 use super::path_tree::NodePair;
 use crate::json::{self, Document, NodeId, NodeKind};
+use crate::sort::Order;
 use std::borrow::Cow;
 
 /// How a walk compares lists.
@@ -134,6 +135,36 @@ impl<'d> ListMatcher<'d> {
         visit_unique(&keys, &mut |pair| self.pair(pair));
     }
 
+    /// Pairs each scalar with the only object that has its value in a selected member, as `"a"` with `{"id": "a"}`.
+    pub fn pair_references(&mut self, is_selected: &dyn Fn(&[u8], NodeKind) -> bool) {
+        for side in [0, 1] {
+            let (scalars, objects) = (&self.0[side], &self.0[1 - side]);
+            let mut keys = [MatchKeys::default(), MatchKeys::default()];
+            keys[side].extend(
+                scalars
+                    .free()
+                    .filter_map(|(index, node)| Some((scalar_text(scalars.document, node)?, index))),
+            );
+            // Looking for a member would parse each folded element.
+            if keys[side].0.is_empty() {
+                continue;
+            }
+
+            let document = objects.document;
+            for (index, object) in objects.free().filter(|(_, node)| document.kind(*node) == NodeKind::Map) {
+                let members = document
+                    .members(object)
+                    .filter(|member| is_selected(&document.content(member.key), document.kind(member.value)));
+                let mut texts: Vec<_> =
+                    members.filter_map(|member| scalar_text(document, member.value)).collect();
+                texts.order();
+                texts.dedup();
+                keys[1 - side].extend(texts.into_iter().map(|text| (text, index)));
+            }
+            visit_unique(&keys, &mut |pair| self.pair(pair));
+        }
+    }
+
     /// Pairs each element with the one that has most of its distinctive values, if the two are similar overall.
     pub fn pair_similar(&mut self) {
         if self.0.iter().any(|list| list.free().next().is_none()) {
@@ -191,6 +222,13 @@ impl<'d> ListMatcher<'d> {
         }
         steps
     }
+}
+
+/// A string or a number, without its quotes. `None` if it is empty, or stands for another value.
+fn scalar_text(document: &Document, node: NodeId) -> Option<Cow<'_, [u8]>> {
+    let is_scalar = matches!(document.kind(node), NodeKind::String | NodeKind::Number);
+    (is_scalar && is_informative(document, node))
+        .then(|| document.raw(node).trim_matches('"').as_bytes().into())
 }
 
 /// Each element's features, singly and together: the combination can be unique when no single one is.

@@ -82,8 +82,8 @@ impl RowBuilder<'_> {
         let lists = values_at(self.compared, site.path)?;
         let is_edited_set = whole.really_changes() == ReallyChanges::Yes && self.reviewed.is_set(&whole.path);
         let are_scalars = !lists.iter().flat_map(|list| list.elements()).any(Cursor::is_container);
-        // If containers change type, as from `["a"]` to `[{"id": "a"}]`, pairing by content would show them
-        // as removed and added. Do not split such a list into rows, unless the pairing finds a type mismatch.
+        // If containers change type, as from `["a"]` to `[{"id": "a"}]`, one row shows that best. Do not
+        // split such a list into rows, unless the pairing finds a type mismatch.
         let is_retyped = whole.cause == Cause::Type && is_one_difference;
         if is_retyped && !are_scalars && !holds_mismatch(self.compared, site.path, elements) {
             return None;
