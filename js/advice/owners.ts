@@ -66,10 +66,11 @@ export const OWNERS = {
           ? `Ignore ${changes}, or upgrade the provider.`
           : `If the object already has the configured value, for example after an import, ignore ${changes}.`,
     })),
-  Imported: ({ properties, isStated }, context) =>
+  Imported: ({ properties, isStated, mayBeDefault }, context) =>
     ignoring(properties, context, (changes) => ({
       reading: `The state has no ${namesIn(properties)}, which ${isStated ? "the import" : "the provider or an import"} may not have read.`,
-      text: `If the object already has the configured value, ${isStated ? "" : "upgrade or pin the provider, or "}ignore ${changes}.`,
+      text: `If the object already has the planned ${properties.length > 1 ? "values" : "value"}, ${isStated ? "" : "upgrade or pin the provider, or "}ignore ${changes}.`,
+      more: mayBeDefault && stateEditText(properties, context),
     })),
   MaybeManaged: ({ properties, manager }, context) =>
     ignoring(properties, context, (changes) => ({
@@ -100,14 +101,15 @@ export const OWNERS = {
     if (context.target.action !== "replace") return { reading, text: "One apply records it." };
     const text = "If you changed the provider's version, pin the previous one.";
     if (!situation.isImported)
-      return { reading, text, more: stopgap("Otherwise, or until then", situation, context) };
+      return { reading, text, more: defaultStopgap("Otherwise, or until then", situation, context) };
     const ignore = stopgap("If the object already has this value", situation, context);
-    return { reading, text: ignore || "Check whether the object already has this value." };
+    if (!ignore) return { reading, text: "Check whether the object already has this value." };
+    return { reading, text: ignore, more: stateEditText(situation.properties, context) };
   },
   ProbableDefault: (situation, context) => ({
     reading: `The plan adds ${namesIn(situation.properties)}.`,
     text: `If you did not just add ${it(situation)}, the provider may have a new default or not read ${it(situation)} back: ${UPGRADE}.`,
-    more: stopgap("Until then, or after an import", situation, context),
+    more: defaultStopgap("Until then, or after an import", situation, context),
   }),
   ReadsEmpty: (situation, context) =>
     readsEmpty(situation.properties, stopgap("Until then", situation, context)),
@@ -128,6 +130,19 @@ function stopgap(
 ): string {
   const option = canIgnore ? ignoreOptionText(properties, tool) : "";
   return option && `${time}, add ${option}.`;
+}
+
+const defaultStopgap: typeof stopgap = (time, situation, context) => {
+  const ignore = stopgap(time, situation, context);
+  return ignore && sentences(ignore, stateEditText(situation.properties, context));
+};
+
+/** Empty if another attribute keeps the replacement anyway. That may be a security setting, which must not be written there. */
+function stateEditText(properties: readonly FixedProperty[], { tool, remaining }: AdviceContext): string {
+  if (!tool.mayReapplyDefaults || remaining.length > 0) return "";
+
+  const [those, values] = properties.length > 1 ? ["these", "values"] : ["this", "value"];
+  return `If the replacement remains and the object already has ${those} ${values}, back up the state and write the ${values} into it.`;
 }
 
 /** Without a snippet, the text names the option. */

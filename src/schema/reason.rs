@@ -114,6 +114,8 @@ words! { (test)
         EmbeddedMismatch = "embedded-mismatch",
         /// Only the new document has the key, and the old one may come from an API that never returns it.
         OnlyInNew = "only-in-new",
+        /// The old document may be a state that predates the key. The rule `default`, with the new value, would make both equal.
+        PredatedKey = "predated-key",
         /// The last-applied annotation of a live Kubernetes object lacks the open key, so a client-side apply keeps it.
         NeverApplied = "never-applied",
         /// The facts cover only the metadata of this Kubernetes kind. The path is empty.

@@ -498,6 +498,13 @@ describe("keys that only Old has", () => {
     expect([marked.verdict.action, undone.verdict.action]).toEqual(["no-op", "update"]);
   });
 
+  test("have a counterpart in New, whose closed row has that offer if it forces replacement", async () => {
+    await compare('{"n": 1}', '{"n": 1, "team": 7}');
+    await shown.after(() => shown.mutability("team").selectOption("immutable"));
+    const marked = await shown.after(() => button("Never returned? team").click());
+    expect(marked.verdict.action).toBe("no-op");
+  });
+
   test("are all answered, even beyond the first page", async () => {
     await compare(
       JSON.stringify(Object.fromEntries(Array.from({ length: 700 }, (_, at) => [`k${at}`, at]))),

@@ -6,6 +6,7 @@ use super::embedded::embedded_mismatches;
 use super::line_diff::header_reasons;
 use super::manifest::{is_replaced_by_rule, manifest_reasons};
 use super::observations::observations;
+use super::predated::predated_keys;
 use super::revision::is_new_revision;
 use crate::providers::facts::{AppliedFacts, kubernetes};
 use crate::schema::{Action, Classification, KeyReason, KeyReasonKind, Prediction, ReasonDetail};
@@ -42,6 +43,7 @@ fn comparison_reasons(differences: &PairDifferences, expected: &Prediction) -> V
     let effective = differences.effective();
     reasons.extend(effective.iter().flat_map(|each| embedded_mismatches(differences, each)));
     reasons.extend(effective.iter().filter_map(|each| reason_without_facts(each)));
+    reasons.extend(predated_keys(differences));
     for string in effective.iter().filter_map(|each| each.closed_string.as_ref()) {
         let keywords = ReasonDetail::Fact(string.format.map_or_default(StringSyntax::keywords));
         reasons.push(KeyReason::at(&string.path, KeyReasonKind::RuleInString).with(keywords));

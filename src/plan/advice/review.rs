@@ -35,6 +35,12 @@ fn suits_review(changed: &ChangedAttributes, advice: &Advice) -> bool {
         Situation::SecretChanged { properties, .. } => properties.len() == changed.attributes.len(),
         Situation::ZeroBlock { .. } => false,
         Situation::Edited { .. } | Situation::HashedTrigger { .. } => explains_replacement,
+        // The state may lack a value that the object has. Then removing it is wrong, and ignoring it is right.
+        Situation::Added { edit }
+            if explains_replacement && changed.change.tool.plans_state && !edit.ignorable.is_empty() =>
+        {
+            true
+        }
         Situation::Added { .. }
         | Situation::Unset { .. }
         | Situation::SecurityAdded { .. }
@@ -64,7 +70,10 @@ fn is_merged(attribute: &CausalAttribute) -> bool {
 
 fn complete_undo(changed: &ChangedAttributes) -> Option<Edit> {
     let selected = editable(changed).filter(|selected| !has_new_digest(selected))?;
-    let edited = changed.attributes.iter().filter(|attribute| !is_merged(attribute)).count();
+    let is_omitted = |attribute: &CausalAttribute| {
+        is_merged(attribute) || (changed.enables_safeguard(attribute) && !changed.needs_review(attribute))
+    };
+    let edited = changed.attributes.iter().filter(|attribute| !is_omitted(attribute)).count();
     let is_forced_by_another = changed.causal_attributes().iter().any(|attribute| {
         attribute.difference.forces_replace && !changed.plan.is_own(changed.index, attribute)
     });

@@ -65,10 +65,6 @@ impl<'p> Subject<'p> {
         !self.plan.waits_for_destruction(self.index)
     }
 
-    pub fn is_imported(&self) -> bool {
-        self.change.stated.iter().flat_map(|stated| &stated.reasons).any(|reason| reason == "importing")
-    }
-
     pub fn is_replaced(&self) -> bool {
         self.action == Action::Replace
     }

@@ -1,6 +1,7 @@
 //! Rules for values that the configuration does not control. Only these lead with ignoring an attribute.
 
-use crate::plan::advice::attributes::ChangedAttributes;
+use super::provider_faults::may_be_supplied;
+use crate::plan::advice::attributes::{ChangedAttributes, Selection};
 use crate::plan::advice::situation::{Advice, Situation};
 use crate::plan::trace::{CausalAttribute, Diagnosis, InputChange};
 use crate::schema::Action;
@@ -105,27 +106,35 @@ pub fn known_issue(changed: &ChangedAttributes) -> Option<Advice> {
 
 /// The knowledge base, the provider facts or a stated import show that something else owns the value, or that the provider cannot read it.
 pub fn uncontrolled(changed: &ChangedAttributes) -> Option<Advice> {
-    let is_imported = changed.is_imported();
-    let selected = changed.select(&|attribute| match attribute.diagnosis {
-        _ if changed.is_read_only(attribute) || !changed.is_addressable(attribute) => false,
-        _ if changed.survives_ignoring(attribute) => false,
-        Diagnosis::NotReadBack => true,
-        _ if attribute.is_security_setting || changed.reviewed.has_three_sides() => false,
-        Diagnosis::Managed => true,
+    let is_imported = changed.change.is_imported();
+    let has_new_default = changed
+        .attributes
+        .iter()
+        .any(|attribute| attribute.diagnosis == Diagnosis::ProviderValue && changed.is_unrecorded(attribute));
+    let may_be_unread = changed.is_replaced() && (is_imported || (has_new_default && changed.can_ignore()));
+
+    let ignorable = changed.select(&|attribute| is_ignorable(changed, attribute))?;
+    let uncontrolled = ignorable.narrowed(&|attribute| match attribute.diagnosis {
+        Diagnosis::NotReadBack | Diagnosis::Managed => true,
         // Accept only a key that the service added. Ignoring a list element would ignore the whole list.
         Diagnosis::ServiceAdded => matches!(attribute.path().0.last(), Some(Step::Key(_))),
         // Guess at another manager only for plan text, which usually omits the drift that would show it.
         Diagnosis::MaybeManaged => changed.change.has_elided_values() && !is_upgrade(changed, attribute),
-        Diagnosis::Added => changed.is_replaced() && is_imported,
+        Diagnosis::Added => may_be_unread,
         _ => false,
     })?;
+    let lead = uncontrolled.lead;
 
     // Advise only on the attributes with the lead's diagnosis. `Managed` and `ServiceAdded` count as one,
-    // because they share a wording.
+    // because they share a wording. So do all first values, of which any one would keep the replacement.
     let is_owned = |diagnosis| matches!(diagnosis, Diagnosis::Managed | Diagnosis::ServiceAdded);
-    let lead = selected.lead.diagnosis;
-    let selected =
-        selected.narrowed(&|each| each.diagnosis == lead || (is_owned(each.diagnosis) && is_owned(lead)))?;
+    let is_unread = matches!(lead.diagnosis, Diagnosis::NotReadBack | Diagnosis::Added);
+    let selected = ignorable.narrowed(&|each| {
+        let is_like_lead =
+            each.diagnosis == lead.diagnosis || (is_owned(each.diagnosis) && is_owned(lead.diagnosis));
+        let is_also_unread = is_unread && changed.is_unrecorded(each) && !each.is_security_setting;
+        (is_like_lead && uncontrolled.contains(each)) || is_also_unread
+    })?;
     let is_certain = selected.attributes.iter().all(|attribute| {
         let is_confirmed_unreadable =
             attribute.diagnosis == Diagnosis::NotReadBack && (is_imported || attribute.reverts_drift);
@@ -134,19 +143,41 @@ pub fn uncontrolled(changed: &ChangedAttributes) -> Option<Advice> {
 
     let properties = selected.properties();
     let reason = selected.reason();
-    let situation = match selected.lead.diagnosis {
-        Diagnosis::NotReadBack if reason.is_some() || selected.lead.is_unreturned => {
-            Situation::NotReadBack { properties, reason }
-        }
-        Diagnosis::NotReadBack | Diagnosis::Added => {
-            Situation::Imported { properties, is_stated: is_imported }
-        }
+    let is_explained = (reason.is_some() || lead.is_unreturned)
+        && selected.attributes.iter().all(|each| each.diagnosis == lead.diagnosis);
+    let situation = match lead.diagnosis {
+        Diagnosis::NotReadBack if is_explained => Situation::NotReadBack { properties, reason },
+        Diagnosis::NotReadBack | Diagnosis::Added => Situation::Imported {
+            properties,
+            is_stated: is_imported,
+            may_be_default: may_be_default(&selected),
+        },
         Diagnosis::MaybeManaged => {
-            Situation::MaybeManaged { properties, manager: selected.lead.fact?.managed_by.clone()? }
+            Situation::MaybeManaged { properties, manager: lead.fact?.managed_by.clone()? }
         }
         _ => Situation::Ignorable { properties, reason },
     };
     Some(selected.fix(situation, is_certain).recurring())
+}
+
+/// Whether ignoring an attribute is possible and safe. For a security setting, it must be known to be unreadable.
+fn is_ignorable(changed: &ChangedAttributes, attribute: &CausalAttribute) -> bool {
+    let is_possible = !changed.is_read_only(attribute)
+        && changed.is_addressable(attribute)
+        && !changed.survives_ignoring(attribute);
+    let is_safe = !attribute.is_security_setting
+        && !changed.enables_safeguard(attribute)
+        && !changed.reviewed.has_three_sides();
+    is_possible && (is_safe || attribute.diagnosis == Diagnosis::NotReadBack)
+}
+
+/// Whether a provider's default may take the place of an ignored value. The remedy edits the state, so it is
+/// not for a security setting.
+fn may_be_default(Selection { changed, attributes, .. }: &Selection) -> bool {
+    let may_have_default = |each: &&CausalAttribute| {
+        each.diagnosis == Diagnosis::ProviderValue || may_be_supplied(changed, each)
+    };
+    attributes.iter().any(may_have_default) && !attributes.iter().any(|each| each.is_security_setting)
 }
 
 /// Whether a version rises. After an automatic upgrade, the plan would go back to the configured one.
@@ -157,7 +188,7 @@ fn is_upgrade(changed: &ChangedAttributes, attribute: &CausalAttribute) -> bool 
 
 /// Nothing makes it unsafe or useless to ignore the attributes. This is the last resort.
 pub fn ignorable(changed: &ChangedAttributes) -> Option<Advice> {
-    let selected = changed.select(&|_| true)?;
+    let selected = changed.select(&|attribute| !changed.enables_safeguard(attribute))?;
     let properties = selected.properties();
     // This advice has no evidence behind it, so omit it if its path would need a guessed index.
     if !changed.can_ignore() || properties.iter().any(|property| property.is_index_assumed) {

@@ -3,7 +3,7 @@
 use crate::model::{ResourceSide, Truth};
 use crate::plan::advice::attributes::ChangedAttributes;
 use crate::plan::advice::situation::{Advice, Situation};
-use crate::plan::trace::Diagnosis;
+use crate::plan::trace::{CausalAttribute, Diagnosis};
 use crate::schema::FixedProperty;
 use resource_diff::syntax::cursor::Cursor;
 
@@ -39,12 +39,12 @@ pub fn new_default(changed: &ChangedAttributes) -> Option<Advice> {
     advise(changed, Diagnosis::ProviderValue, |properties| Situation::NewDefault {
         properties,
         can_ignore: changed.can_ignore(),
-        is_imported: changed.is_imported(),
+        is_imported: changed.change.is_imported(),
     })
 }
 
 /// A first value forces replacement. The input has no configuration, and the provider facts do not rule out a default.
-/// A block that appears in a plan is configured.
+/// The advice covers the other first values too, so that one ignore list avoids the replacement.
 pub fn probable_default(changed: &ChangedAttributes) -> Option<Advice> {
     if !changed.is_replaced() || changed.change.written.is_some() || changed.reviewed.has_three_sides() {
         return None;
@@ -53,18 +53,26 @@ pub fn probable_default(changed: &ChangedAttributes) -> Option<Advice> {
         return None;
     }
 
-    let (facts, new) = (changed.reviewed.type_facts.as_ref(), &changed.reviewed.documents.new);
-    let selected = changed.select(&|attribute| {
-        let json = attribute.path().find(new).map_or("", |node| new.raw(node));
-        let is_block = json.trim_start_matches('[').trim_ascii_start().starts_with('{');
-        attribute.diagnosis == Diagnosis::Added
-            && !is_block
-            && facts.is_none_or(|facts| facts.may_supply(attribute.path(), json))
-    })?;
+    let defaults = changed.select(&|attribute| may_be_supplied(changed, attribute))?;
+    let can_ignore = changed.can_ignore();
+    let selected =
+        changed.select(&|each| defaults.contains(each) || (can_ignore && changed.is_unrecorded(each)))?;
+
     let leads = changed.select(&|_| true)?.is(&[Diagnosis::Added]);
-    let situation =
-        Situation::ProbableDefault { properties: selected.properties(), can_ignore: changed.can_ignore() };
-    leads.then(|| selected.advice(situation))
+    leads.then(|| {
+        selected.advice(Situation::ProbableDefault { properties: selected.properties(), can_ignore })
+    })
+}
+
+/// Whether the provider facts do not rule out that an added value is a default. A block that appears in a plan is configured.
+pub fn may_be_supplied(changed: &ChangedAttributes, attribute: &CausalAttribute) -> bool {
+    let (facts, new) = (changed.reviewed.type_facts.as_ref(), &changed.reviewed.documents.new);
+    let json = attribute.path().find(new).map_or("", |node| new.raw(node));
+    let is_block = json.trim_start_matches('[').trim_ascii_start().starts_with('{');
+
+    attribute.diagnosis == Diagnosis::Added
+        && !is_block
+        && facts.is_none_or(|facts| facts.may_supply(attribute.path(), json))
 }
 
 /// A configured value drifted to empty.

@@ -13,6 +13,8 @@ pub struct SecurityReview {
     pub changes: Vec<SecurityChange>,
     /// The paths of the IAM policies that are rewritten, with the same access.
     pub rewritten_policies: Vec<Path>,
+    /// The safeguards that an update turns on, and the exposures that it turns off.
+    pub enabled_safeguards: Vec<Path>,
 }
 
 /// Findings, `because`, `reallyChanges` and fixes are projections of this.

@@ -70,6 +70,7 @@ impl ReviewedPlan {
             action,
             found: Vec::new(),
             rewritten_policies: Vec::new(),
+            enabled_safeguards: Vec::new(),
         };
         match action {
             _ if !change.section.has_resources() => {}
@@ -78,7 +79,8 @@ impl ReviewedPlan {
             Action::Update | Action::Replace => finder.check_differences(differences),
             _ => {}
         }
-        SecurityReview { changes: finder.found, rewritten_policies: finder.rewritten_policies }
+        let SecurityFinder { found, rewritten_policies, enabled_safeguards, .. } = finder;
+        SecurityReview { changes: found, rewritten_policies, enabled_safeguards }
     }
 
     fn check_creation(&self, index: ChangeId, finder: &mut SecurityFinder) {
@@ -250,6 +252,7 @@ struct SecurityFinder<'r> {
     action: Action,
     found: Vec<SecurityChange>,
     rewritten_policies: Vec<Path>,
+    enabled_safeguards: Vec<Path>,
 }
 
 impl<'r> SecurityFinder<'r> {
@@ -381,6 +384,10 @@ impl<'r> SecurityFinder<'r> {
         }
 
         let change = SettingChange::new(&setting, sides());
+        if self.action == Action::Update && self.enables_safeguard(&setting, &change) {
+            self.enabled_safeguards.push(path.clone());
+        }
+
         let mut grants = self.new_grants(&setting, &change);
         let is_reset = setting.role != SettingRole::InvokerLimit && self.is_reset(path, &change.new);
         if !grants.is_empty() || (!is_reset && self.weakens(&setting, &change)) {
@@ -467,6 +474,16 @@ impl<'r> SecurityFinder<'r> {
             (false, true) => self.weakens_when_on(setting, new),
             (true, true) => is_laxer_value(&setting.name, old, new),
             (false, false) => false,
+        }
+    }
+
+    /// Whether the opposite change would turn off a safeguard, or turn on an exposure.
+    fn enables_safeguard(&self, setting: &SecuritySetting, change: &SettingChange) -> bool {
+        let (Some(old), Some(new)) = (&change.old.json, &change.new.json) else { return false };
+        match (is_on(old), is_on(new)) {
+            (false, true) => setting.weakens_when_off(),
+            (true, false) => self.weakens_when_on(setting, old),
+            _ => false,
         }
     }
 
