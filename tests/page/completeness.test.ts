@@ -124,7 +124,7 @@ test.each(STREAMS)(
 describe("a pair", () => {
   test.each(PAIRS.map((example) => [example.id, example] as const))("%s", async (_id, example) => {
     const { old, new: now, type, oldIs, rules } = example;
-    const options = { ...(type === "" ? {} : { type }), oldIs, rules, facts };
+    const options = { ...(type === "" ? {} : { type }), oldIs, rules, facts, rulesApplied: false };
     const report = now === "" ? compareDiff(old, options) : compare(old, now, options);
     const told = await shown.after(() => give({ ...NOTHING, old, new: now, type, oldIs, rules }));
     expect(told.verdict.action).toBe(report.verdict.action);

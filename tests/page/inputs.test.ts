@@ -183,10 +183,10 @@ describe("files", () => {
     ["gzipped UTF-16LE", (text) => gzipSync(utf16(text))],
   ])("documents, rules and plans can be %s", async (_name, encode) => {
     await shown.after(() => openFiles({ old: encode('{"a": "1"}'), new: encode('{"a": 1}') }));
-    const { verdict } = await shown.after(() =>
+    const { counts } = await shown.after(() =>
       openFiles({ rules: encode('"*":\n  a: integer\n') }, "#rule-files"),
     );
-    expect(verdict.action).toBe("no-op");
+    expect(counts).toMatchObject({ real: 0, spurious: 1 });
     await openFiles({ plan: encode(PLAN_TEXT) });
     expect(await format()).toBe("terraform-text");
   });

@@ -46,9 +46,9 @@ test("without a mouse", async () => {
   expect(await focused()).toBe("If omitted: cleanup_policy");
   await keyboard.press("Tab");
   const chosen = await shown.after(() => keyboard.press("Enter"));
-  expect(chosen.verdict.replaces).toEqual(["cleanup_policy"]);
+  expect(chosen.conclusion.normalized.paths).toEqual(["cleanup_policy"]);
   const undone = await shown.after(() => keyboard.press("ControlOrMeta+z"));
-  expect(undone.verdict.action).toBe("no-op");
+  expect(undone.conclusion.normalized.action).toBe("no-op");
   await shown.page.locator("#new-field").focus();
   expect(await focused()).toBe("new-field");
   await keyboard.press("ControlOrMeta+a");

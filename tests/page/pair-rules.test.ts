@@ -38,7 +38,7 @@ describe("the topic", () => {
       expect(await ifOmitted.inputValue()).toBe("computed");
       await shown.openOptions();
       const inputs = await shown.after(() => shown.page.locator("#oldIs").selectOption("inputs"));
-      expect(inputs.verdict.action).toBe("update");
+      expect(inputs.conclusion.normalized.action).toBe("update");
       expect(await shown.rows()).toContain('retention_ms | "604800000" | not set | Removed');
     }
   });
@@ -57,13 +57,13 @@ describe("the topic", () => {
 });
 
 describe("choices in a row", () => {
-  test("cost and comparison change the verdict, and undo restores it", async () => {
+  test("cost and comparison change the result, and undo restores it", async () => {
     const before = await shown.rules();
     const undo = shown.page.getByRole("button", { name: "Undo", exact: true });
     expect(await undo.isDisabled()).toBe(true);
     const exact = await shown.after(() => shown.undoRule("partitions"));
     expect(await undo.isDisabled()).toBe(false);
-    expect(exact.verdict.action).toBe("update");
+    expect(exact.counts.real).toBe(1);
     expect(await shown.actions()).toEqual(["replace", "no-op"]);
     expect(await shown.page.locator(".outcomes b").allInnerTexts()).toEqual(["Replace", "No change"]);
     const costly = await shown.after(() => shown.classify("partitions", "immutable"));
@@ -73,9 +73,9 @@ describe("choices in a row", () => {
     await shown.row("partitions").locator("tr").first().focus();
     await shown.after(() => shown.page.keyboard.press("ControlOrMeta+z"));
     const back = await shown.after(() => shown.page.keyboard.press("ControlOrMeta+z"));
-    expect([back.verdict.action, await shown.rules()]).toEqual(["no-op", before]);
+    expect([back.counts.real, await shown.rules()]).toEqual([0, before]);
     const again = await shown.after(() => shown.page.keyboard.press("ControlOrMeta+Shift+z"));
-    expect(again.verdict.action).toBe("update");
+    expect(again.counts.real).toBe(1);
   });
 
   test("a row stays where it is, and keeps the focus", async () => {
@@ -107,7 +107,7 @@ describe("choices in a row", () => {
         .getByRole("button", { name: /^Normalize/ })
         .click(),
     );
-    expect(accepted.verdict.action).toBe("no-op");
+    expect([accepted.verdict.action, accepted.counts.real]).toEqual(["replace", 0]);
     expect(await shown.row("delivery_policy").locator(".rule code").innerText()).toBe("case-insensitive");
     expect(await shown.page.locator(".suggestion").count()).toBe(0);
   });

@@ -32,7 +32,7 @@ describe("hostile keys", () => {
     for (const path of PATHS.slice(1)) {
       last = await shown.after(() => shown.normalize(path));
     }
-    expect([last.verdict.action, last.counts.spurious]).toEqual(["no-op", KEYS.length]);
+    expect([last.conclusion.normalized.action, last.counts.spurious]).toEqual(["no-op", KEYS.length]);
     for (const [at, path] of PATHS.entries()) {
       const told = await shown.after(() => shown.undoRule(path));
       expect(told.counts.real).toBe(1);

@@ -27,7 +27,7 @@ test("a crashed worker is replaced, and its report is rebuilt", async () => {
   // A replacement worker may already be running for a newer request.
   await expect.poll(() => shown.page.workers().some((each) => each === worker)).toBe(false);
   const told = await shown.after(() => shown.classify("partitions", "immutable"));
-  expect(told.verdict.action).toBe("no-op");
+  expect(told.counts).toMatchObject({ real: 0, spurious: 3 });
   shown.faults.splice(0);
 });
 
