@@ -39,6 +39,8 @@ function agreedAction(old: object, now: object, options: DiffOptions): string {
     ({ severity, code }) => severity === "error" || REFUSED_RULE_CODES.includes(code),
   );
   const isDoubtful = report.diagnostics.some(({ code }) => MAY_BE_REFUSED.includes(code));
+  // If `diff` answers despite this warning, an unknown value has deferred the question.
+  const isDeferred = report.diagnostics.some(({ code }) => code === "elements-undecided");
   report.dispose();
 
   let result: ReturnType<typeof diff>;
@@ -64,7 +66,7 @@ function agreedAction(old: object, now: object, options: DiffOptions): string {
   expect(isInvalid, label).toBe(false);
   expect(result, label).toMatchObject({
     action,
-    atLeast,
+    atLeast: isDeferred && atLeast === "replace" ? "update" : atLeast,
     changes,
     replaces,
     deleteBeforeReplace,

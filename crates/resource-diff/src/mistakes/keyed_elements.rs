@@ -2,10 +2,12 @@
 //! `keyed` list come and go in place.
 
 use crate::compare::key_names;
-use crate::decide::DecidedSites;
+use crate::decide::{DecidedSites, SiteContext, SiteDecision};
 use crate::name_list::listed;
 use json_diff::diagnostic::{Code, Problem};
+use json_diff::kinds::ChangeKind;
 use json_diff::path::{Path, Step};
+use json_diff::pulumi_value::is_unknown;
 
 /// Asks about the first such list, unless another change replaces the resource anyway.
 pub fn undecided_elements(sites: &DecidedSites) -> Option<Problem> {
@@ -28,4 +30,29 @@ pub fn undecided_elements(sites: &DecidedSites) -> Option<Problem> {
         listed(keys.iter().map(String::as_str), " and ")
     );
     Some(Problem::new(Code::ElementsUndecided, message, rule.span))
+}
+
+/// Whether the question may not arise once the values are known. An unknown value may force the replacement
+/// anyway, or may turn out to be the element that seems removed.
+pub fn unknown_may_settle(sites: &DecidedSites) -> bool {
+    let mut properties = Vec::new();
+    for (decision, context) in sites.contexts(SiteDecision::forces_replace) {
+        if decision.effect.undecided_list.is_some() {
+            properties.push(context.of_property().site.path);
+        } else if has_unknown(&context) {
+            return true;
+        }
+    }
+
+    properties.dedup();
+    let removals = sites.site_decisions().filter(|(_, site)| site.kind == ChangeKind::Delete);
+    let mut with_removal: Vec<_> = removals.map(|(_, site)| sites.context(site).of_property()).collect();
+    with_removal.dedup_by_key(|property| property.site.path);
+    with_removal.iter().any(|property| properties.contains(&property.site.path) && has_unknown(property))
+}
+
+fn has_unknown(context: &SiteContext) -> bool {
+    let [_, Some(new)] = context.sides() else { return false };
+    let (document, node) = new.location();
+    is_unknown(document, node) || document.descendants(node).any(|inner| is_unknown(document, inner))
 }

@@ -17,7 +17,7 @@ mod usage;
 mod write_only;
 
 pub(crate) use forcing_paths::forcing_paths;
-pub(crate) use keyed_elements::undecided_elements;
+pub(crate) use keyed_elements::{undecided_elements, unknown_may_settle};
 pub(crate) use orders::ambiguous_order;
 pub(crate) use references::missing_reference_key;
 pub(crate) use repair::{Repair, repaired};

@@ -81,6 +81,11 @@ fn without_a_cost_on_the_key_a_replacement_is_refused() {
         {"a": []},                 {"a": [{"k": 1}]}         => Update;
         {"a": [{"k": 1, "v": 1}]}, {"a": UNKNOWN}            => NoOpOrReplace;
 
+        // An unknown value defers the question only if it may belong to an element that seems removed.
+        {"a": [{"k": 1, "v": 1}]}, {"a": [{"k": 2, "v": UNKNOWN}]}     => UpdateOrReplace;
+        {"a": [{"k": 1, "v": 1}]}, {"a": [{"k": 2, "v": 2}, UNKNOWN]} => UpdateOrReplace;
+        {"a": []},                 {"a": [{"k": 1, "v": UNKNOWN}]}     => ASKED;
+
         // An inherited or unnamed `mutable` is no answer.
         rules {"a": ["keyed(k)", "mutable"], "a[*].v": "immutable", "b": "keyed(k)", "b[*].*": "mutable", "b[*].v": "immutable"}
         {"a": []}, {"a": [{"k": 1, "v": 1}]} => ASKED;
@@ -96,7 +101,7 @@ fn no_answer_is_needed_if_another_change_replaces() {
     table! {
         rules {"b.a": "keyed(k)", "b.a[*].v": "immutable", "b.zone": "immutable", "name": "immutable"}
         {"name": 1}, {"name": 2, "b": {"a": [{"k": 1, "v": 1}]}}       => Replace;
-        {"name": 1}, {"name": UNKNOWN, "b": {"a": [{"k": 1, "v": 1}]}} => ASKED;
+        {"name": 1}, {"name": UNKNOWN, "b": {"a": [{"k": 1, "v": 1}]}} => UpdateOrReplace;
         {},          {"b": {"a": [{"k": 1, "v": 1}], "zone": 1}}       => Replace;
         {},          {"b": {"zone": UNKNOWN, "a": [{"k": 1, "v": 1}]}} => ASKED;
 

@@ -55,7 +55,7 @@ fn exchanging_an_element_costs_as_much_as_editing_it() {
         rules {"a": "keyed(k)", "a[*].v": "immutable"}
         {"a": [{"k": "x", "v": 1}]}, {"a": [{"k": "y", "v": 1}]}       => Update;
         {"a": [{"k": "x", "v": 1}]}, {"a": [{"k": "y", "v": 2}]}       => Refused("elements-undecided");
-        {"a": [{"k": "x", "v": 1}]}, {"a": [{"k": "y", "v": UNKNOWN}]} => Refused("elements-undecided");
+        {"a": [{"k": "x", "v": 1}]}, {"a": [{"k": "y", "v": UNKNOWN}]} => UpdateOrReplace;
 
         rules {"a": "keyed(k)", "a[k=\"x\"].v": "immutable"}
         {"a": [{"k": "x", "v": 1}]}, {"a": [{"k": "y", "v": 2}]}       => Replace;
