@@ -14,7 +14,7 @@ export interface KeyedElements {
   unstated: Map<string, string[]>;
 }
 
-interface Above {
+interface OuterLists {
   cost: Cost;
   /** The `keyed` rule of the innermost element that has an entry in `answers`. */
   list: PatternRule | null;
@@ -26,7 +26,7 @@ export function keyedElementsOf(root: RuleNode): KeyedElements {
   return found;
 }
 
-function visit(node: RuleNode, { cost: inherited, list }: Above, found: KeyedElements) {
+function visit(node: RuleNode, { cost: inherited, list }: OuterLists, found: KeyedElements) {
   const cost = node.cost ?? inherited;
   if (list !== null && isForcing(node.cost) && isAlwaysCounted(node, list)) found.alwaysCounted.add(node);
 
