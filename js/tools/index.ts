@@ -61,6 +61,9 @@ export const WITH_KEY_LISTS: readonly Format[] = ["pulumi-text"];
 /** The formats that list every resource, changed or not. */
 export const WITH_ALL_RESOURCES: readonly Format[] = ["terraform-plan", "cloudformation-templates"];
 
+/** The formats that name unchanged objects only in their refresh lines. */
+export const WITH_REFRESH_LINES: readonly Format[] = ["terraform-text"];
+
 /** The formats in which users paste an update that returns after each apply. */
 export const WITH_RECURRING_UPDATES: readonly Format[] = ["terraform-text"];
 

@@ -124,6 +124,7 @@ test("code samples compile in strict mode", () => {
   }
   writeFileSync(join(folder, "normalize.ts"), toTypeScript({ "*": { name: "immutable" } }));
   writeFileSync(join(folder, "provider.ts"), sample("docs/providers.md", "export const provider"));
+  writeFileSync(join(folder, "decide.ts"), sample("docs/javascript.md", "export const unwrap"));
   writeFileSync(join(folder, "react.d.ts"), REACT);
   writeFileSync(join(folder, "pulumi.d.ts"), PULUMI);
   writeFileSync(join(folder, "node.d.ts"), NODE);
@@ -133,6 +134,7 @@ test("code samples compile in strict mode", () => {
     types: [],
     checkJs: true,
     noEmit: true,
+    allowImportingTsExtensions: true,
     // Parameters in JavaScript have no types.
     strict: true,
     noImplicitAny: false,

@@ -23,7 +23,8 @@ test.each([
   ["module.m.a.b", true],
   ['module.m["y"].a.b', false],
   ['module.m["x"].a.b[1]', false],
-  ["a.b", false],
+  ["a.b", true],
+  ["module.n.a.b", false],
 ])("the address %s selects an instance: %s", (name, isSelected) => {
   const report = planned('module.m["x"].a.b[0]', OLD, NEW, hiding(name));
 

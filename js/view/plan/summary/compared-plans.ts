@@ -39,7 +39,7 @@ const OBSTACLE_TEXT = {
 const withFate = ({ losses }: ComparedPlans, ...fates: Fate[]): Loss[] =>
   losses.filter(({ fate }) => fates.includes(fate));
 
-type Category = [title: string, resources: Resource[]];
+type TitledResources = [title: string, resources: Resource[]];
 
 const withFateNow = (plans: ComparedPlans, fate: Fate): Resource[] =>
   withFate(plans, fate).flatMap((loss) => loss.new ?? []);
@@ -50,7 +50,7 @@ const newLosses = (plans: ComparedPlans): Resource[] => [
 ];
 
 /** Returns the changes that the headline counts as new or remaining, by title. */
-export const destructiveCategories = (plans: ComparedPlans): Category[] => [
+export const destructiveCategories = (plans: ComparedPlans): TitledResources[] => [
   ["New destructive changes", newLosses(plans)],
   ["Now destroyed instead of replaced", withFateNow(plans, "now-deleted")],
   ["Now replaced instead of destroyed", withFateNow(plans, "now-replaced")],
@@ -58,7 +58,7 @@ export const destructiveCategories = (plans: ComparedPlans): Category[] => [
 ];
 
 /** Returns the changes of the new plan by section title. */
-const categoriesOf = (plans: ComparedPlans): Category[] => [
+const categoriesOf = (plans: ComparedPlans): TitledResources[] => [
   ...destructiveCategories(plans),
   ["Other new changes", plans.newChanges.filter((resource) => !isLost(resource))],
 ];
