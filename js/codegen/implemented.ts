@@ -13,6 +13,28 @@ const END_OF_SCOPE = "ignore-remote";
 /** Returns the rules that generated code applies to a state without `_inputKeys`. */
 export const implementedRules = (root: RuleNode): string => ruleSetText(rulesBelow(root, "", false));
 
+/**
+ * The same, for a comparison with the resource's options. Where those make a keyed list go by position, its key
+ * still says whether elements come and go in place.
+ */
+export const rulesUnderOptions = (root: RuleNode): string => implementedRules(withKeysKept(root));
+
+function withKeysKept(node: RuleNode): RuleNode {
+  const { keyedRule, equality, each, others } = node;
+  const keyed = equality.some(isOneOf("keyed")) ? [] : (keyedRule?.terms.filter(isOneOf("keyed")) ?? []);
+  const mapped = <Step>(children: ReadonlyMap<Step, RuleNode>) =>
+    new Map([...children].map(([step, child]) => [step, withKeysKept(child)]));
+  return {
+    ...node,
+    equality: [...equality, ...keyed],
+    keys: mapped(node.keys),
+    at: mapped(node.at),
+    named: mapped(node.named),
+    each: each && withKeysKept(each),
+    others: others && withKeysKept(others),
+  };
+}
+
 /** The same without `write-only`. What differs only under these rules updates once. */
 export const rulesSeeingAdded = (root: RuleNode): string =>
   ruleSetText(
