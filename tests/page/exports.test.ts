@@ -137,7 +137,7 @@ describe("rules", () => {
     await close();
     await shown.openOptions();
     const told = await shown.after(() => shown.fill("rules", rules));
-    expect(told.verdict.replaces).toEqual(["delivery_policy"]);
+    expect(told.conclusion.normalized.paths).toEqual(["delivery_policy"]);
   });
 
   test("for a plan follow the active rules", async () => {

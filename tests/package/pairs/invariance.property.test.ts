@@ -72,7 +72,13 @@ function yaml(value: unknown, indent = ""): string {
 }
 
 const compared = ({ old, now, rules }: NamedPair, options: Options = {}, write = json) =>
-  compare(write(old), write(now), { facts, oldIs: "inputs", rules: ruleSet(rules), ...options });
+  compare(write(old), write(now), {
+    facts,
+    oldIs: "inputs",
+    rules: ruleSet(rules),
+    rulesApplied: true,
+    ...options,
+  });
 
 const lines = (all: unknown[][]) => all.map((fields) => fields.join(" ")).sort();
 
