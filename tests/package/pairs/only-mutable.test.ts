@@ -1,7 +1,7 @@
 // `mutable` settles only its own key. Only a rule that can force replacement makes the other keys mutable.
 
 import { expect, test } from "vitest";
-import { compare, gate, type Options, review } from "whyreplace";
+import { compare, gate, type Options, review, toText } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
 
 type Rules = Record<string, string | string[]>;
@@ -33,6 +33,10 @@ test.each<[string, Rules, Options, string[]]>([
   ["the provider's response", {}, { providerDiff: { changes: true } }, SETTLED],
 ])("with %s", (_, rules, options, expected) => {
   expect(answers(OLD, NEW, rules, options)).toEqual(expected);
+});
+
+test("the headline names no update while the mismatch can replace", () => {
+  expect(toText(compare(OLD, NEW, { rules: { "*": { days: "mutable" } } }))).toMatchSnapshot();
 });
 
 const DISK = { name: "a", size: 1 };

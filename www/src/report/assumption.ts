@@ -16,6 +16,7 @@ export function mayAssumeSilently(conclusion: Conclusion): boolean {
   if (hasReason(conclusion, "assumed-mutable")) return false;
 
   const { expected, normalized } = withoutOpenKeys(conclusion);
+  if (expected.verdict === "update-or-replace") return false;
   return expected.verdict === "update" || normalized.verdict === "update";
 }
 
