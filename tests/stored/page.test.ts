@@ -49,8 +49,8 @@ test.each(REPORTS)("the report %s", async (file) => {
 });
 
 test("a report of a newer schema shows an error", async () => {
-  const { page } = await hosts.show({ body: slotted({ report: { schema: 2 } }) });
-  expect(await page.locator(".failure").innerText()).toContain("schema 2");
+  const { page } = await hosts.show({ body: slotted({ report: { schema: 3 } }) });
+  expect(await page.locator(".failure").innerText()).toContain("schema 3");
 });
 
 test("a precomputed report needs no module", async () => {
