@@ -23,6 +23,8 @@ const GUESSES = {
 /** The two differ by design on Pulumi's own keys and on Kubernetes manifests. */
 const EXCEPTIONS = ["__provider", "__defaults", "__internal", "apiVersion"];
 
+const ACTIONS = ["no-op", "update", "replace"];
+
 /** Asserts the law, and returns the action or "refused". */
 function agreedAction(old: object, now: object, options: DiffOptions): string {
   const label = JSON.stringify([old, now, options]);
@@ -41,6 +43,8 @@ function agreedAction(old: object, now: object, options: DiffOptions): string {
   const isDoubtful = report.diagnostics.some(({ code }) => MAY_BE_REFUSED.includes(code));
   // If `diff` answers despite this warning, an unknown value has deferred the question.
   const isDeferred = report.diagnostics.some(({ code }) => code === "elements-undecided");
+  // A report leaves open whether a key that only the state has was removed. `diff` takes it as removed.
+  const hasOpenKeys = report.conclusion.open !== undefined;
   report.dispose();
 
   let result: ReturnType<typeof diff>;
@@ -64,9 +68,10 @@ function agreedAction(old: object, now: object, options: DiffOptions): string {
   }
 
   expect(isInvalid, label).toBe(false);
+  const least = isDeferred && atLeast === "replace" ? "update" : atLeast;
   expect(result, label).toMatchObject({
     action,
-    atLeast: isDeferred && atLeast === "replace" ? "update" : atLeast,
+    atLeast: hasOpenKeys ? expect.toBeOneOf(ACTIONS.slice(ACTIONS.indexOf(least))) : least,
     changes,
     replaces,
     deleteBeforeReplace,

@@ -168,3 +168,9 @@ test.each([false, true])(
     }
   },
 );
+
+test("a nested key that only the state has leaves the verdict possible, as it is printed", () => {
+  const options = { rules: { "*": { name: "immutable" } }, oldIs: "state" } as const;
+  const { verdict } = compare({ tags: { team: "a", owner: "b" } }, { tags: { team: "a" } }, options);
+  expect(verdict).toMatchObject({ action: "update", atLeast: "no-op", certainty: "possible" });
+});
