@@ -1,4 +1,4 @@
-// What the page and the terminal say about two documents without rules or a type.
+// The page's and the terminal's reports on two documents without rules or a type.
 
 import { expect, test } from "vitest";
 import { compare, toText } from "whyreplace";

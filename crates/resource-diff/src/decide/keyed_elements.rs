@@ -44,7 +44,7 @@ impl<'a> KeyedElement<'a> {
         Some(KeyedElement { list, is_in_place: are_mutable || outer.is_some_and(|outer| outer.is_in_place) })
     }
 
-    /// What remains of the replacement that a member's `rule` forces. A provider's fact always counts, and so
+    /// The effect of a member's forcing `rule` if its element is added or removed. A provider's fact counts, and so
     /// does a rule that selects its element, or that is for a part of the key.
     pub fn member_effect(self, rules: &Rules, rule: &Rule, replacement: ChangeEffect) -> ChangeEffect {
         let inner_steps = rule.pattern.0.get(self.list.pattern.0.len()..).unwrap_or_default();
