@@ -22,9 +22,11 @@ pub fn dsn_passwords(text: &str) -> Vec<Range<usize>> {
 
         // If one word has another server after `@/`, those two characters were part of its password.
         let is_rest = word.starts_with("@/") && word.len() == end - start;
+        let ends_oracle_login =
+            || oracle_logins(login).last().is_some_and(|(_, rest)| !rest.contains(LOGIN_END));
         if is_rest && let Some(last) = passwords.last_mut().filter(|last| last.end == start) {
             last.end = end;
-        } else if is_literal(password) && oracle_logins(login).next().is_none() {
+        } else if is_literal(password) && !ends_oracle_login() {
             passwords.push(end - password.len()..end);
         }
         start = end;
