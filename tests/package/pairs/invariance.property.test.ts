@@ -303,26 +303,30 @@ describe("a rule without the quotes of its keys", () => {
     keyword,
   ];
 
-  test("passes no gate that the rule fails with them", () => {
-    let failures = 0;
-    for (const random of seeds(140)) {
-      const pair = withDottedKeys(random);
-      // A gate is undecided anyway if no rule with a cost matches.
-      const [old, now] = [
-        { ...pair.old, zz: 1 },
-        { ...pair.now, zz: 1 },
-      ];
-      const resultOf = (rules: Rule[]) =>
-        gate(compared({ old, now, rules: [[["zz"], "immutable"], ...rules] }), { failOn: ["replace"] })
-          .result;
-      if (resultOf(pair.rules) !== "failed") continue;
+  test.each([false, true])(
+    "passes no gate that the rule fails with them (rulesApplied: %s)",
+    (rulesApplied) => {
+      let failures = 0;
+      for (const random of seeds(140)) {
+        const pair = withDottedKeys(random);
+        // A gate is undecided anyway if no rule with a cost matches.
+        const [old, now] = [
+          { ...pair.old, zz: 1 },
+          { ...pair.now, zz: 1 },
+        ];
+        const resultOf = (rules: Rule[]) =>
+          gate(compared({ old, now, rules: [[["zz"], "immutable"], ...rules] }, { rulesApplied }), {
+            failOn: ["replace"],
+          }).result;
+        if (resultOf(pair.rules) !== "failed") continue;
 
-      failures++;
-      const rules = pair.rules.map((rule) => (rule[1] === "immutable" ? unquoted(rule) : rule));
-      expect(resultOf(rules), JSON.stringify(pair)).not.toBe("passed");
-    }
-    expect(failures).toBeGreaterThan(scaled(28));
-  });
+        failures++;
+        const rules = pair.rules.map((rule) => (rule[1] === "immutable" ? unquoted(rule) : rule));
+        expect(resultOf(rules), JSON.stringify(pair)).not.toBe("passed");
+      }
+      expect(failures).toBeGreaterThan(scaled(28));
+    },
+  );
 
   test("hides the same values with `secret`, and applies no other keyword", () => {
     for (const random of seeds(140)) {

@@ -1,15 +1,13 @@
 //! Finds rules whose path has a typo, such as `regoin: immutable` beside a changed `region`.
 
+use super::Search;
 use super::candidates::CandidateRules;
+use super::changed_paths::changed_paths;
 use super::spelling_index::{SpellingIndex, are_similar};
-use crate::decide::{DecidedSites, SiteContext, SiteDecision};
+use crate::decide::DecidedSites;
 use crate::rules::{Rule, Rules};
 use json_diff::diagnostic::{Code, Problem};
-use json_diff::json::{Document, NodeId};
-use json_diff::kinds::ValueType;
 use json_diff::path::{Path, Step, unquoted_steps};
-use json_diff::pulumi_value::type_of;
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// Returns what a rule's pattern should be to match a path, if it has one kind of mistake in the step at a
@@ -26,7 +24,7 @@ pub struct Misspelling<'r> {
 /// `may_match_elsewhere` has no typo.
 pub fn misspelled_costs(
     sites: &DecidedSites,
-    is_searched: fn(SiteDecision) -> bool,
+    search: Search,
     index: &SpellingIndex,
     suspects: &[Rc<Rule>],
     may_match_elsewhere: &dyn Fn(&Rule) -> bool,
@@ -37,7 +35,7 @@ pub fn misspelled_costs(
         }
         without_typo(&rule.pattern, path, depth)
     };
-    let found = misspelled_rules(sites, is_searched, index, suspects, &correct);
+    let found = misspelled_rules(sites, search, index, suspects, &correct);
     found.iter().map(cost_warning).collect()
 }
 
@@ -45,7 +43,7 @@ pub fn misspelled_costs(
 /// that `correct_spelling` finds. `index` must have those rules, and may have more.
 pub fn misspelled_rules<'r>(
     sites: &DecidedSites,
-    is_searched: fn(SiteDecision) -> bool,
+    search: Search,
     index: &SpellingIndex,
     rules: &'r [Rc<Rule>],
     correct_spelling: Correction,
@@ -59,8 +57,7 @@ pub fn misspelled_rules<'r>(
 
     let mut candidates = CandidateRules::new(index);
     let mut found = Vec::new();
-    for (_, context) in sites.contexts(is_searched) {
-        let paths = changed_paths(&context, max_depth);
+    for paths in changed_paths(sites, search, max_depth) {
         let mut check = |path: &Path, depth: usize, positions: &[usize], correct: Correction| {
             for &position in positions {
                 if let Some(rule) = suspects[position]
@@ -107,47 +104,6 @@ fn cost_warning(Misspelling { rule, meant }: &Misspelling) -> Problem {
     let message = format!("`{pattern}` forces replacement but matches nothing; did you mean `{meant}`?");
     let note = format!("If `{meant}` is a different property, give it a cost such as `mutable`.");
     Problem::new(Code::RuleMisspelled, message, *span).with_note(note)
-}
-
-/// The path of a difference, and those inside its values: a block that is added or removed is one difference.
-fn changed_paths(context: &SiteContext, max_depth: usize) -> BTreeSet<Path> {
-    let own = context.path();
-    let mut paths = BTreeSet::new();
-    for (document, node) in [(context.documents.old, context.old), (context.documents.new, context.new)] {
-        if let Some(node) = node {
-            add_paths(document, node, own.clone(), max_depth, &mut paths);
-        }
-    }
-    paths
-}
-
-/// Adds the path of a value, and those inside it. All elements of a list get the index 0.
-fn add_paths(document: &Document, node: NodeId, path: Path, max_depth: usize, paths: &mut BTreeSet<Path>) {
-    if path.0.len() < max_depth {
-        add_inner_paths(document, node, &path, max_depth, paths);
-    }
-    paths.insert(path);
-}
-
-fn add_inner_paths(
-    document: &Document,
-    node: NodeId,
-    path: &Path,
-    max_depth: usize,
-    paths: &mut BTreeSet<Path>,
-) {
-    let mut add = |step: Step, value: NodeId| {
-        add_paths(document, value, Path([&path.0[..], &[step]].concat()), max_depth, paths);
-    };
-    match type_of(document, node) {
-        ValueType::Map => {
-            for member in document.members(node) {
-                add(Step::Key(document.text(member.key)), member.value);
-            }
-        }
-        ValueType::List => document.elements(node).for_each(|element| add(Step::Index(0), element)),
-        _ => {}
-    }
 }
 
 /// The pattern that would match `path`, if `pattern` has a typo in the key at `depth`.

@@ -2,6 +2,7 @@
 //! documents.
 
 mod candidates;
+mod changed_paths;
 mod dead_rules;
 mod forcing_paths;
 mod keyed_elements;
@@ -31,17 +32,37 @@ use crate::rules::Rule;
 use json_diff::diagnostic::Problem;
 use std::rc::Rc;
 
+/// Where a mistaken rule may have missed a change.
+#[derive(Clone, Copy)]
+pub enum Search {
+    /// In the differences that pass a test.
+    Among(fn(SiteDecision) -> bool),
+    /// In all that a provider sees if it applies no normalizer. It compares a string whole, so each key of a
+    /// changed string counts.
+    AsWritten,
+}
+
+impl Search {
+    fn test(self) -> fn(SiteDecision) -> bool {
+        match self {
+            Search::Among(test) => test,
+            Search::AsWritten => |decision| decision.has_effect() || decision.classification.is_same(),
+        }
+    }
+}
+
 /// Returns at most one warning for each rule. `unused` are the rules that match nothing here. One that
 /// `may_match_elsewhere` has no typo, however much it resembles a key.
 pub fn rule_mistakes(
     sites: &DecidedSites,
+    search: Search,
     unused: &[Rc<Rule>],
     may_match_elsewhere: &dyn Fn(&Rule) -> bool,
 ) -> Vec<Problem> {
     let suspects: Vec<Rc<Rule>> = unused.iter().filter(|rule| rule.is_forcing()).cloned().collect();
     let index = SpellingIndex::new(&suspects);
 
-    let mut problems = missed_costs(sites, SiteDecision::has_effect, &index, suspects, may_match_elsewhere);
+    let mut problems = missed_costs(sites, search, &index, suspects, may_match_elsewhere);
     problems.extend(references::missing_reference_keys(&sites.differences));
     problems.extend(ambiguous_order(sites));
     problems.extend(undecided_elements(sites));
@@ -53,7 +74,7 @@ pub fn rule_mistakes(
 /// or by its shape. `index` must have those rules.
 pub(crate) fn missed_costs(
     sites: &DecidedSites,
-    is_searched: fn(SiteDecision) -> bool,
+    search: Search,
     index: &SpellingIndex,
     mut suspects: Vec<Rc<Rule>>,
     may_match_elsewhere: &dyn Fn(&Rule) -> bool,
@@ -62,11 +83,10 @@ pub(crate) fn missed_costs(
         return Vec::new();
     }
 
-    let mut problems =
-        misspellings::misspelled_costs(sites, is_searched, index, &suspects, may_match_elsewhere);
+    let mut problems = misspellings::misspelled_costs(sites, search, index, &suspects, may_match_elsewhere);
     let is_reported = |rule: &Rule| problems.iter().any(|problem| problem.span == Some(rule.span));
     suspects.retain(|rule| !may_match_elsewhere(rule) && !is_reported(rule));
-    problems.extend(dead_rules::dead_rules(sites, is_searched, suspects));
+    problems.extend(dead_rules::dead_rules(sites, search.test(), suspects));
     problems
 }
 

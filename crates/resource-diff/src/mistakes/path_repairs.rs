@@ -2,6 +2,7 @@
 //!
 //! A wrong guess blocks a real edit, so only the clearest slips count.
 
+use super::Search;
 use super::misspellings::{Misspelling, misspelled_rules, without_typo};
 use super::repair::Repair;
 use super::spelling_index::{SpellingIndex, folded};
@@ -15,7 +16,8 @@ use std::rc::Rc;
 /// Returns at most one repair for each rule. `index` must have all rules.
 pub fn path_repairs(sites: &DecidedSites, index: &SpellingIndex) -> Vec<Repair> {
     let rules = sites.differences.rules().rules();
-    let mut found = misspelled_rules(sites, SiteDecision::forces_replace, index, rules, &correct_clear_slip);
+    let search = Search::Among(SiteDecision::forces_replace);
+    let mut found = misspelled_rules(sites, search, index, rules, &correct_clear_slip);
 
     // If another rule has the corrected path, its author knows both keys.
     found.retain(|misspelling| rules.iter().all(|rule| rule.pattern != misspelling.meant));
