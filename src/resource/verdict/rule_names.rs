@@ -70,12 +70,22 @@ pub fn nearly_names(name: &str, token: &str) -> bool {
             word.strip_prefix('v').is_some_and(|rest| rest.starts_with(|first: char| first.is_ascii_digit()));
         is_version || words(api).chain(API_WORDS).any(|known| is_typo_of(word, known))
     };
-    let is_kind = |word: &str| {
-        let singulars = [word.strip_suffix('s'), word.strip_suffix("es")].into_iter().flatten();
-        let ends_in_y = word.strip_suffix("ies").is_some_and(|stem| kind.strip_suffix('y') == Some(stem));
-        ends_in_y || singulars.chain([word]).any(|form| is_typo_of(form, kind))
-    };
+    let is_kind = |word: &str| is_form_of(word, kind, is_typo_of);
     words(&name).any(is_kind) && words(&name).all(|word| is_kind(word) || fits_api(word))
+}
+
+/// Whether a word of a name is exactly the kind, or its plural.
+pub fn spells_kind(name: &str, token: &str) -> bool {
+    let (name, token) = (name.to_lowercase(), token.to_lowercase());
+    let kind = token.rsplit(':').next().unwrap_or_default();
+    words(&name).any(|word| is_form_of(word, kind, str::eq))
+}
+
+/// Whether a word or its singular is the kind, by a test.
+fn is_form_of(word: &str, kind: &str, is_same: fn(&str, &str) -> bool) -> bool {
+    let singulars = [word.strip_suffix('s'), word.strip_suffix("es")].into_iter().flatten();
+    let ends_in_y = word.strip_suffix("ies").is_some_and(|stem| kind.strip_suffix('y') == Some(stem));
+    ends_in_y || singulars.chain([word]).any(|form| is_same(form, kind))
 }
 
 /// They may accompany any kind.

@@ -27,6 +27,8 @@ pub struct PairRules {
     pub rules: Rc<Rules>,
     /// Warns of the types that no manifest has. Only a whole input can show that.
     pub unused_types: Option<Problem>,
+    /// Whether a rule that can force replacement is under the type's own name, instead of `*`.
+    pub has_types_forcing_rule: bool,
     borrowed: Vec<Rc<Rule>>,
     problems: Vec<Problem>,
     read: Rc<ReadRules>,
@@ -62,6 +64,7 @@ impl PairRules {
         PairRules {
             rules: Rc::new(rules),
             unused_types,
+            has_types_forcing_rule: subject.has_forcing_rule(set),
             borrowed,
             problems,
             read: Rc::clone(read),

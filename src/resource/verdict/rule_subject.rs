@@ -11,7 +11,7 @@
 //! StatefulSets, Service any                   the `secret` rules of the first, and those that force replacement
 //! ```
 
-use super::rule_names::{names_of, nearly_names, type_names};
+use super::rule_names::{names_of, nearly_names, spells_kind, type_names};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::path::Path;
 use resource_diff::name_list::listed;
@@ -62,7 +62,7 @@ impl RuleSubject {
         match (self, only_type(set)) {
             (Self::Manifest { .. } | Self::Manifests(_), Some(only)) => rules_under(set, &[only]).0,
             (Self::Manifest { own, .. }, None) => {
-                let misspelled = misspellings(&self.unused_names(set), own);
+                let misspelled = likely_misspellings(set, &self.unused_names(set), own);
                 rules_under(set, &[names_of(set, None, own), misspelled].concat()).0
             }
             (Self::Manifests(all), None) => {
@@ -72,6 +72,17 @@ impl RuleSubject {
             }
             _ => self.own_rules(set).0,
         }
+    }
+
+    /// Whether a rule under the subject's own name can force replacement.
+    pub fn has_forcing_rule(&self, set: &RuleTable) -> bool {
+        let own = match self {
+            Self::Given(name) => vec![name.as_str()],
+            Self::Unstated => Vec::from_iter(only_type(set)),
+            Self::Manifest { own, .. } => names_of(set, None, own),
+            Self::Manifests(_) => Vec::new(),
+        };
+        !forcing_rules(set, &own).is_empty()
     }
 
     fn own_rules(&self, set: &RuleTable) -> (Rules, Vec<Problem>) {
@@ -97,16 +108,15 @@ impl RuleSubject {
                 [hiding_rules(set, &[only]), forcing_rules(set, unused)].concat()
             }
             (Self::Manifest { own, .. }, _) => {
-                let misspelled = misspellings(unused, own);
                 // A cost for the same path under the right name takes precedence.
                 let stated = listed_rules(set, &names_of(set, None, own));
-                let mut forcing = forcing_rules(set, &misspelled);
+                let mut forcing = forcing_rules(set, &likely_misspellings(set, unused, own));
                 forcing.retain(|rule| {
                     !stated
                         .iter()
                         .any(|each| each.pattern == rule.pattern && each.is_users_cost_from(Cost::Mutable))
                 });
-                [hiding_rules(set, &misspelled), forcing].concat()
+                [hiding_rules(set, &misspellings(unused, own)), forcing].concat()
             }
             // The whole input decides nothing. It hides what its objects hide, and finds the paths that match in none.
             (Self::Manifests(all), only) => {
@@ -147,7 +157,10 @@ impl RuleSubject {
         }
 
         let meant = all.iter().find_map(|token| {
-            Some((*misspellings(unused, slice::from_ref(token)).first()?, token.rsplit_once(':')?.1))
+            Some((
+                *likely_misspellings(set, unused, slice::from_ref(token)).first()?,
+                token.rsplit_once(':')?.1,
+            ))
         });
         let Some((name, kind)) = meant else { return Some(warning) };
         Some(warning.with_note(format!(
@@ -159,6 +172,15 @@ impl RuleSubject {
 /// The `unused` names that nearly match one of these types.
 fn misspellings<'s>(unused: &[&'s str], tokens: &[String]) -> Vec<&'s str> {
     unused.iter().copied().filter(|name| tokens.iter().any(|token| nearly_names(name, token))).collect()
+}
+
+/// The same, without a typo of a kind that also has rules under its right name: `ComputeRoute` is no `ComputeRouter`.
+fn likely_misspellings<'s>(set: &RuleTable, unused: &[&'s str], tokens: &[String]) -> Vec<&'s str> {
+    let mut found = misspellings(unused, tokens);
+    if !names_of(set, None, tokens).is_empty() {
+        found.retain(|name| tokens.iter().any(|token| spells_kind(name, token)));
+    }
+    found
 }
 
 /// The rules under some names, and then those for all types.

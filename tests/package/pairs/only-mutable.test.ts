@@ -35,6 +35,23 @@ test.each<[string, Rules, Options, string[]]>([
   expect(answers(OLD, NEW, rules, options)).toEqual(expected);
 });
 
+test("an immutable key under the type's name counts although it is unset", () => {
+  const report = compare(OLD, NEW, { rules: { queue: { days: "mutable", zone: "immutable" } } });
+  expect([report.verdict.certainty, gate(report, { failOn: ["replace"] }).result]).toEqual([
+    "definite",
+    "passed",
+  ]);
+});
+
+test("the gate's advice for a key that only Old has lets it pass", () => {
+  const gated = (rules: Rules) =>
+    gate(compare({ days: 4, id: "q-1" }, { days: 7 }, { rules: { "*": { days: "mutable", ...rules } } }), {
+      failOn: ["replace"],
+    });
+  const [, advised = ""] = /`(\w+)`/.exec(gated({}).reasons[0]?.message.split("because")[1] ?? "") ?? [];
+  expect([gated({}).result, gated({ id: advised }).result]).toEqual(["undecided", "passed"]);
+});
+
 test("the headline names no update while the mismatch can replace", () => {
   expect(toText(compare(OLD, NEW, { rules: { "*": { days: "mutable" } } }))).toMatchSnapshot();
 });

@@ -34,6 +34,10 @@ describe.each([
     ["a longer kind", { DeploymentConfig: PAUSED }],
     ["the same kind of another group", { "kubernetes:example.com/v1:Deployment": PAUSED }],
     ["another tool's type", { "aws:apigateway/deployment:Deployment": PAUSED }],
+    [
+      "a similar kind beside the right name",
+      { Deploymens: PAUSED, Deployment: { "spec.selector": "immutable" } },
+    ],
     ["an unchanged key", { Deployments: { "spec.selector": "immutable" } }],
     [
       "a key that the right name calls mutable",
