@@ -21,7 +21,7 @@ export interface Approval {
    * matches, and otherwise a deposed one that is the only match.
    */
   deposed?: string | undefined;
-  /** Limits the entry to the object whose ARN, link or ID has this digest. A failed gate prints it. */
+  /** Limits the entry to the object whose ARN, link, UID or ID has this digest. A failed gate prints it. */
   fingerprint?: string | undefined;
 }
 

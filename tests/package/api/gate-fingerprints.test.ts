@@ -15,6 +15,10 @@ const deletion = (before: object, change = {}) => ({
   change,
 });
 const terraform = (before: object, change = {}) => planOf([deletion(before, change)]);
+const kubernetes = (plan: string) =>
+  plan.replace(/demo_thing|demo:index:Thing/g, (type) =>
+    type.includes(":") ? "kubernetes:core/v1:Pod" : "kubernetes_pod",
+  );
 
 const URN = "urn:pulumi:dev::shop::demo:index:Thing::main";
 const pulumi = (state: object) =>
@@ -60,19 +64,25 @@ function printedEntry(plan: Plan): Approval {
 describe.each<[name: string, planWith: (identifier: string) => string]>([
   ["an ARN beside a shared ID", (arn) => terraform({ id: "orders", arn })],
   ["a link beside a shared ID", (self_link) => terraform({ id: "orders", self_link })],
-  ["a UID beside a shared ID", (uid) => terraform({ id: "shop/data", metadata: [{ uid }] })],
-  ["a manifest's UID", (uid) => terraform({ object: { metadata: { uid } } })],
-  ["a UID in Pulumi's outputs", (uid) => pulumi({ id: "shop/data", outputs: { metadata: { uid } } })],
+  ["a UID beside a shared ID", (uid) => kubernetes(terraform({ id: "shop/data", metadata: [{ uid }] }))],
+  ["a manifest's UID", (uid) => kubernetes(terraform({ object: { metadata: { uid } } }))],
+  [
+    "a UID in Pulumi's outputs",
+    (uid) => kubernetes(pulumi({ id: "shop/data", outputs: { metadata: { uid } } })),
+  ],
   [
     "a UID in text",
     (uid) =>
-      planText("replace", [
-        '~ id = "shop/data" -> (known after apply)',
-        "~ metadata {",
-        `    ~ uid = "${uid}" -> (known after apply)`,
-        "  }",
-      ]),
+      kubernetes(
+        planText("replace", [
+          '~ id = "shop/data" -> (known after apply)',
+          "~ metadata {",
+          `    ~ uid = "${uid}" -> (known after apply)`,
+          "  }",
+        ]),
+      ),
   ],
+  ["an ID beside a user's own `uid`", (id) => terraform({ id, metadata: { uid: "1000" } })],
   ["an ID beside an empty ARN", (id) => terraform({ id, arn: "", self_link: null })],
   ["an ID in text", (id) => planText("replace", [`~ id = "${id}" -> (known after apply)`])],
   ["a refreshed ID in a stream", (id) => stream("demo_thing.main", id)],
@@ -97,8 +107,8 @@ test("an entry with the digest of an ID matches an object that also has an ARN",
 });
 
 test("an entry with the digest of an ID matches an object that also has a UID", () => {
-  const entry = printedEntry(review(terraform({ id: "shop/data" })));
-  const claim = review(terraform({ id: "shop/data", metadata: [{ uid: "a-1" }] }));
+  const entry = printedEntry(review(kubernetes(terraform({ id: "shop/data" }))));
+  const claim = review(kubernetes(terraform({ id: "shop/data", metadata: [{ uid: "a-1" }] })));
   expect(gated(claim, entry).result).toBe("passed");
 });
 
@@ -122,7 +132,11 @@ describe("a redacted identifier", () => {
   const PLANS = {
     "a sensitive ID": () => review(terraform({ id: ID }, { before_sensitive: '{"id": true}' })),
     "a sensitive UID": () =>
-      review(terraform({ metadata: [{ uid: ID }] }, { before_sensitive: '{"metadata": [{"uid": true}]}' })),
+      review(
+        kubernetes(
+          terraform({ metadata: [{ uid: ID }] }, { before_sensitive: '{"metadata": [{"uid": true}]}' }),
+        ),
+      ),
     "a copy of a password": () => review(terraform({ id: `db:${ID}`, password: ID })),
     "a rule": () => review(terraform({ id: ID }), { rules: { "*": { id: "secret" } } }),
     "a rule in Pulumi": () => review(pulumi({ id: ID }), { rules: { "*": { id: "secret" } } }),

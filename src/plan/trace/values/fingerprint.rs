@@ -46,7 +46,11 @@ impl ReviewedPlan {
     fn prior_identifiers(&self, id: ChangeId) -> Vec<PriorIdentifier> {
         let objects = self.prior_objects(id);
         let in_objects = |name| objects.iter().filter_map(move |object| identifier_in(object, name));
-        IDENTIFIERS.into_iter().flat_map(in_objects).collect()
+
+        // In any other type, `metadata` is the user's, and two objects may share its `uid`.
+        let is_kubernetes = self.change(id).is_some_and(|change| change.r#type.starts_with("kubernetes"));
+        let names = IDENTIFIERS.into_iter().filter(|name| is_kubernetes || !name.ends_with(".uid"));
+        names.flat_map(in_objects).collect()
     }
 
     /// The ID and the outputs that the input has beside the compared values, and then the old side of those.
