@@ -162,14 +162,25 @@ describe("the name that a report prints", () => {
 
   const type = "aws:dynamodb/table:Table";
   const urn = `urn:pulumi:dev::shop::shop:index:Store$${type}::open-carts`;
-  const steps = [{ op: "delete", urn, oldState: { urn, type, custom: true } }];
+  const unchanged = (type: string, name: string) => {
+    const state = { urn: `urn:pulumi:dev::shop::${type}::${name}`, type, custom: false };
+    return { op: "same", urn: state.urn, oldState: state, newState: state };
+  };
+  const steps = [
+    unchanged("shop:index:Store", "store"),
+    unchanged("shop:index:Site", "site"),
+    { op: "delete", urn, oldState: { urn, type, custom: true } },
+  ];
   const ofPreview = (...args: string[]) =>
-    run(JSON.stringify({ steps, changeSummary: { delete: 1 } }), ["--fail-on", "destroy", ...args]).status;
+    run(JSON.stringify({ steps, changeSummary: { delete: 1, same: 2 } }), ["--fail-on", "destroy", ...args])
+      .status;
 
   test.each([
     ["open-carts", 1],
     ["open-*", 1],
     ["aws:dynamodb:Table open-carts", 1],
+    ["store", 1],
+    ["site", 0],
     ["carts", 0],
     ["aws:s3:Bucket", 0],
   ])("--only %s exits with %d in Pulumi", (pattern, expected) => {
