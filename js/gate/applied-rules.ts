@@ -16,6 +16,11 @@ type Evaluate = (report: Comparison, request: GateRequest) => GateDecision;
 export function evaluateBothWays(report: Comparison, request: GateRequest, evaluate: Evaluate): GateDecision {
   const written = evaluate(report, request);
   const passes = written.result === "passed";
+  if (passes && missesUpdate(report, request, evaluate)) {
+    const message = `${request.name("failOn", "update")} cannot decide, because your rules would make a replacement an update, but the tool does not apply them.`;
+    return { ...written, result: "undecided", reasons: [reason("unknown-cost", message)] };
+  }
+
   const mayDiffer = partsOf(report).some(passes ? dependsOnOmittedOption : disregardsRules);
   if (!mayDiffer || passesWithAppliedRules(report, request, evaluate) === passes) return written;
 
@@ -30,6 +35,20 @@ export function evaluateBothWays(report: Comparison, request: GateRequest, evalu
     message: `The gate would pass with ${option}. Use that option only if the provider applies your rules.`,
   };
   return { ...written, warnings: [...written.warnings, warning] };
+}
+
+/** Where provider facts apply, the option has no effect, so deciding again would not find such a replacement. */
+function missesUpdate(report: Comparison, request: GateRequest, evaluate: Evaluate): boolean {
+  const isUpdateByRules = ({ coverage, conclusion, findings }: Comparison) =>
+    coverage.source !== null &&
+    conclusion.expected.action === "replace" &&
+    conclusion.normalized.action === "update" &&
+    findings.some(({ settledBy }) => settledBy?.kind === "rule" && settledBy.source === undefined);
+  return (
+    request.failOn.includes("update") &&
+    partsOf(report).some((part) => optionsOf(part).rules !== undefined && isUpdateByRules(part)) &&
+    evaluate(report, { ...request, failOn: ["replace"] }).result !== "passed"
+  );
 }
 
 function partsOf(report: Comparison): Comparison[] {

@@ -41,6 +41,15 @@ test.each<[object, object]>([
   expect([result, resultOf(advised, "destroy", "stateful")]).toEqual(["undecided", "passed"]);
 });
 
+test.each([
+  ["a container", "containers", "cpu", "passed"],
+  ["a parameter", "parameters", "value", "undecided"],
+])("under `keyed`, an edit of %s with a storage key as its name", (_, list, member, result) => {
+  const rules = { Cluster: { [`spec.${list}`]: "keyed(name)", "spec.zone": "immutable" } };
+  const side = (value: string) => ({ zone: "a", [list]: [{ name: "storage-init", [member]: value }] });
+  expect(resultOf(edit(side("a"), side("b"), { rules }), "stateful")).toBe(result);
+});
+
 test("a rule for one parameter settles no other", () => {
   const rules = { Cluster: { 'spec.helm.parameters[name="storageClass"]': "mutable" } };
   const side = (value: string) => parameters({ storageClass: value, "persistence.claim": value });
@@ -85,6 +94,7 @@ test.each<[object, object]>([
   [parameters({ "storage.image.tag": "b" }), parameters({ "storage.image.tag": "a" })],
   [parameters({ a: "1", storageClass: "slow" }), parameters({ storageClass: "slow", b: "2", a: "2" })],
   [{ env: listOf({ STORAGE_URL: "a" }) }, { env: listOf({ STORAGE_URL: "b" }) }],
+  [{ size: 1 }, { size: 1, nodeSelector: { "node.storage.example.com/ssd": "true" } }],
   [{ size: 1 }, { size: 1, extraEnvVars: listOf({ RETENTION: "1d" }) }],
 ])("%j to %j passes", (old, now) => {
   expect(resultOf(edit(old, now), "destroy", "stateful")).toBe("passed");
@@ -152,4 +162,13 @@ test.each(REMOVALS)("the loss of a %s with %j: %s", (type, spec, result) => {
   expect(resultOf(streams([horn("low"), manifest], [horn("low")]), "stateful")).toBe(result);
   expect(resultOf(streams(hook, hook), "stateful")).toBe(result);
   expect(gate(plan, { failOn: ["stateful"] }).result).toBe(result);
+});
+
+test.each([
+  ["a reordered set", ["b", "a"], "undecided"],
+  ["an edited set", ["a", "c"], "passed"],
+])("`update` beneath a replacement for %s", (_, zones, result) => {
+  const rules = { Cluster: { "spec.zones": ["set", "immutable"] } };
+  const report = edit({ zones: ["a", "b"], replicas: 1 }, { zones, replicas: 2 }, { rules });
+  expect([report.verdict.action, resultOf(report, "update")]).toEqual(["replace", result]);
 });

@@ -43,8 +43,15 @@ type OptionalSides<'d> = [Option<Cursor<'d>>; 2];
 
 /// The path of a storage key that a difference edits, and for which no rule of the user has a cost.
 pub fn edited_storage_key(context: &SiteContext) -> Option<Path> {
-    let (path, rules) = (context.path(), context.differences.rules());
-    edited_at(&path, context.sides(), rules).or_else(|| edited_element(context))
+    // A `keyed` rule selects any element by its name, such as the container `storage-init`. Only a setting's name counts.
+    let mut path = context.path();
+    for step in path.0.iter_mut().filter(|step| matches!(step, Step::Match(_))) {
+        if name_in(step).is_some_and(is_storage_key) {
+            *step = Step::AnyElement;
+        }
+    }
+
+    edited_at(&path, context.sides(), context.differences.rules()).or_else(|| edited_element(context))
 }
 
 /// Looks for an element with a storage key as its name, at or around a difference. The lists may have it at different positions.
@@ -142,12 +149,13 @@ fn name_in(step: &Step) -> Option<&str> {
     }
 }
 
-/// Each part of a dotted key counts as a key.
+/// Each part of a dotted key counts as a key. The domain of a label, as in `node.storage.example.com/ssd`, has no such parts.
 fn is_storage_key(key: &str) -> bool {
     let is_storage = |part: &str| {
         words(part).first().is_some_and(|first| has_word(FIRST_WORDS, first)) || has_word(RELEASE_KEYS, part)
     };
-    key.split('.').any(is_storage) || words(key).concat().contains("volumeclaim")
+    let has_storage_part = if key.contains('/') { is_storage(key) } else { key.split('.').any(is_storage) };
+    has_storage_part || words(key).concat().contains("volumeclaim")
 }
 
 /// The words of a path from its storage key on. Both `image.storage.size` and `[name="storage.size"].value` give `storage size`.
