@@ -21,7 +21,8 @@ use json_diff::pulumi_value;
 use resource_diff::syntax::cursor::Cursor;
 use std::rc::Rc;
 
-const OTHER_TEXT: &str = "only the two objects are compared, and the text around them is not read";
+const OTHER_TEXT: &str =
+    "only the two objects are compared; remove the text around them if it holds no change or error";
 
 fn read_options(options: &Options) -> ReadOptions<'_> {
     ReadOptions { limits: limits(options.limits), facts: options.facts.as_ref() }

@@ -48,7 +48,11 @@ pub fn split_sides(input: Vec<u8>) -> Option<BothSides> {
     let text = std::str::from_utf8(&input).unwrap_or_default();
     let labeled = labeled_sides(text).and_then(|sides| BothSides::written(text, sides));
     let logged = logged_sides(text).and_then(|sides| BothSides::written(text, sides));
-    let is_enclosed = content_of(text).trim_start().starts_with('{');
+    let is_enclosed = content_of(text)
+        .lines()
+        .map(str::trim)
+        .find(|line| !line.is_empty() && !is_comment(line))
+        .is_some_and(|line| line.starts_with('{'));
     let members = members_of(input, is_enclosed);
 
     // Two printed objects after `old:` and `new:` are valid YAML too, but that reads Python's `None` as a string.
@@ -85,7 +89,7 @@ impl BothSides {
     }
 }
 
-/// Whether a text has more than two sides, their labels, and lines that name the resource, such as `type: my_queue`.
+/// Whether a text has more than two sides, their labels, comments, and lines that name the resource, such as `type: my_queue`.
 fn has_other_text(text: &str, [old, new]: [&str; 2]) -> bool {
     // The shorter side may also occur inside the longer one.
     let [longer, shorter] = if old.len() < new.len() { [new, old] } else { [old, new] };
@@ -96,12 +100,18 @@ fn has_other_text(text: &str, [old, new]: [&str; 2]) -> bool {
         let words = line.split(|each: char| each.is_whitespace() || LABEL_MARKS.contains(each));
         match words.filter(|word| !word.is_empty()).collect::<Vec<_>>()[..] {
             [] => {}
+            _ if is_comment(line.trim()) => {}
             [word] | [word, _] if printed_diff::side_of_word(word).is_some() => labels += 1,
             _ if is_naming_line(line) => {}
             _ => return true,
         }
     }
     labels > 2
+}
+
+/// The blank tells it from a log's `##[error]` or `#12 ERROR`.
+fn is_comment(line: &str) -> bool {
+    line.starts_with("# ") || line.starts_with("// ")
 }
 
 fn is_naming_line(line: &str) -> bool {

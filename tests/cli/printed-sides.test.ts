@@ -69,6 +69,8 @@ test.each([
   `id: jobs-1\n${PAIR}`,
   "old inputs = {'size': 1}, new inputs = {'size': 2}",
   "{'size': 1} -> {'size': 2}",
+  "# queue jobs\nold: {size: 1}\nnew: {size: 2}\n",
+  '// grow\n{"before": {"size": 1}, "after": {"size": 2}, "note": "x"}',
   '{"olds": {"size": 1}, "news": {"size": 2}, "ignoreChanges": []}',
   "---\n# old\nsize: 1\n---\n# new\nsize: 2\n",
   FENCED,
