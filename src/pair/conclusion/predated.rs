@@ -21,6 +21,9 @@ const MAX_KEYS: usize = 3;
 /// A longer value is no setting with a default.
 const MAX_VALUE_LENGTH: usize = 60;
 
+/// These folded names end like an access policy, but select a mode.
+const MODES: [&str; 4] = ["cleanuppolicy", "compactionpolicy", "evictionpolicy", "restartpolicy"];
+
 pub fn predated_keys(differences: &PairDifferences) -> Vec<KeyReason> {
     // Rules do not change what a known tool does.
     let reviewed = differences.reviewed;
@@ -70,8 +73,6 @@ fn is_short_scalar(value: Cursor) -> bool {
     value.written().is_some_and(|text| text.len() <= MAX_VALUE_LENGTH && !text.contains(['{', '[']))
 }
 
-/// With a short scalar, `cleanup_policy` is a mode and no access policy, so the rest of such a name decides.
 fn may_concern_security(key: &str) -> bool {
-    let subject = ["_policy", "Policy"].iter().find_map(|suffix| key.strip_suffix(suffix)).unwrap_or(key);
-    ATTRIBUTES.is_safeguard(&fold_name(key)) || ATTRIBUTES.may_concern_security(subject)
+    ATTRIBUTES.may_concern_security(key) && !MODES.contains(&fold_name(key).as_str())
 }

@@ -40,6 +40,8 @@ test.each<[string, Values, Values, object?]>([
   ["an edited value", { mode: "a" }, { mode: "b" }],
   ["a secret", {}, { admin_password: "tulip-meadow-9" }],
   ["a security setting", {}, { encrypted: true, kmsKeyId: "k-1", access_policy: "strict" }],
+  ["a policy that grants access", {}, { iam_policy: "admin", bucketPolicy: "public-read" }],
+  ["a lock or a boot protection", {}, { object_lock_enabled: true, enable_shielded_nodes: true, vtpm: true }],
   ["a list", {}, { zones: ["a"] }],
   ["many keys", {}, { a: 1, b: 2, c: 3, d: 4 }],
   ["a key that the user added", {}, { mode: "a" }, { oldIs: "inputs" }],
