@@ -18,8 +18,8 @@ interface StateAddress {
   address: string;
 }
 
-type RefreshedObject = StateAddress & { fingerprint: string };
-type OldObject = StateAddress & { matches(refreshed: RefreshedObject): boolean };
+type RefreshedObject = StateAddress & { fingerprint: string; isMasked: boolean };
+type OldObject = StateAddress & { hasLine: boolean; matches(refreshed: RefreshedObject): boolean };
 
 export interface Refreshes {
   old: ReadonlyMap<string, readonly OldObject[]>;
@@ -56,10 +56,11 @@ function refreshedIn(plan: PlainPlan): RefreshedObject[] {
 
   const rows = refreshedObjects(plan);
   return plan.stacks.flatMap(({ name: stack }, index) =>
-    (rows[index] ?? []).map(([address, fingerprint]) => ({
+    (rows[index] ?? []).map(([address, fingerprint, isMasked]) => ({
       stack,
       address: origins.get(`${stack}\n${address}`) ?? address,
       fingerprint,
+      isMasked,
     })),
   );
 }
@@ -67,7 +68,11 @@ function refreshedIn(plan: PlainPlan): RefreshedObject[] {
 /** The objects that a plan refreshes, and the other existing ones that it lists. */
 function objectsOf(plan: PlainPlan): OldObject[] {
   const refreshed = refreshedIn(plan).map(
-    (object): OldObject => ({ ...object, matches: ({ fingerprint }) => fingerprint === object.fingerprint }),
+    (object): OldObject => ({
+      ...object,
+      hasLine: true,
+      matches: ({ fingerprint }) => fingerprint === object.fingerprint,
+    }),
   );
   const hasLine = new Set(refreshed.map(({ stack, address }) => `${stack}\n${address}`));
 
@@ -78,6 +83,7 @@ function objectsOf(plan: PlainPlan): OldObject[] {
     (resource): OldObject => ({
       stack: resource.stack,
       address: stateAddress(resource, plan),
+      hasLine: false,
       matches: ({ fingerprint }) => mayHaveId(resource, plan, fingerprint),
     }),
   );
@@ -114,7 +120,9 @@ function objectsAt({ old, now }: Refreshes, { stack, address }: StateAddress) {
 /** Whether the new log has another object at an address of the old plan. */
 export const refreshOtherObjects = (refreshes: Refreshes): boolean =>
   refreshes.old.values().some((objects) => {
-    const isOther = (refreshed: RefreshedObject) => !objects.some(({ matches }) => matches(refreshed));
+    // An ID that CI has masked can be compared only with another log's.
+    const isOther = (refreshed: RefreshedObject) =>
+      !objects.some(({ matches, hasLine }) => matches(refreshed) || (refreshed.isMasked && !hasLine));
     return objects.some((object) => objectsAt(refreshes, object).after.some(isOther));
   });
 

@@ -3,7 +3,7 @@
 use super::comparison::{Comparison, ReviewedContent};
 
 impl Comparison {
-    /// Returns a short digest of the prior object's ARN, link or ID, unless that is redacted.
+    /// Returns a short digest of the prior object's ARN, link, UID or ID, unless that is redacted.
     pub fn fingerprint(&self, resource: u32) -> Option<String> {
         // A digest may contain a short secret by chance, and must stay whole.
         let mut found = None;
@@ -11,13 +11,14 @@ impl Comparison {
         found
     }
 
-    /// Whether the prior object's ARN, link or ID has this digest. `None` if the input shows none.
+    /// Whether the prior object's ARN, link, UID or ID has this digest. `None` if the input shows none.
     pub fn has_fingerprint(&self, resource: u32, fingerprint: &str) -> Option<bool> {
         self.read_plan(resource, |plan, id| plan.has_fingerprint(id, fingerprint))
     }
 
-    /// For each stack, returns the address and the fingerprint of each refreshed object. They must never be displayed.
-    pub fn refreshed_objects(&self) -> Vec<Vec<(String, String)>> {
+    /// For each stack, returns each refreshed object's address and fingerprint, and whether CI has masked a part of its ID. They
+    /// must never be displayed.
+    pub fn refreshed_objects(&self) -> Vec<Vec<(String, String, bool)>> {
         let mut found = Vec::new();
         self.content.read(|content| {
             if let ReviewedContent::Plan(plans) = content {

@@ -164,13 +164,18 @@ impl PlanSet {
     }
 
     /// For each stack, the address and the fingerprint of each object that its log refreshes.
-    pub fn refreshed_objects(&self) -> Vec<Vec<(String, String)>> {
+    pub fn refreshed_objects(&self) -> Vec<Vec<(String, String, bool)>> {
         let mut by_stack = Vec::new();
         for plan in self.members.iter().map(|member| &member.plan.inputs.plan) {
             let first = by_stack.len();
             by_stack.resize(first + plan.stacks.len(), Vec::new());
             for object in &plan.refreshed {
-                by_stack[first + object.stack].push((object.address.clone(), fingerprint_of(&object.id)));
+                let is_masked = object.id.contains("***");
+                by_stack[first + object.stack].push((
+                    object.address.clone(),
+                    fingerprint_of(&object.id),
+                    is_masked,
+                ));
             }
         }
         by_stack

@@ -134,6 +134,7 @@ test.each<[name: string, old: Planned[], lines: string, obstacle: Obstacle | nul
   ["no line for the object", [db(ID, ["delete"]), KEPT], QUEUE, null, "open"],
   ["no lines", [db(ID), KEPT], "", null, "gone"],
   ["another project", [db(ID), KEPT], refresh("t.other", "db-1"), "other-stack", "open"],
+  ["a masked ID", [db(ID), KEPT], refresh("t.db", "***-1") + QUEUE, null, "open"],
   ["a masked ID of a neighbor", [db(ID), KEPT], DB + refresh("t.queue", "***"), null, "gone"],
   ["a name for an object without an ID", [db({ arn: "arn:db", name: "db" })], BY_NAME, null, "gone"],
   ["a name for an object with a numeric ID", [db({ id: 7, name: "db" })], BY_NAME, null, "gone"],
