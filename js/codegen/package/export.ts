@@ -1,15 +1,17 @@
 // Generates the page's module for `whyreplace/diff`, and runs its call on the two documents that it comes from.
 
+import type { AppliedRule } from "../../bridge/applied-rules.js";
 import { redacted } from "../../bridge/source.js";
 import { type StrictDecision, type StrictResult, strictDiff } from "../../bridge/strict-diff.js";
 import { isUnaligned } from "../../model/conclusion.js";
 import type { Comparison } from "../../model/report.js";
 import { type Material, materialOf } from "../material.js";
 import { isKey } from "../pattern.js";
+import { forcesReplace } from "../plan.js";
 import { documentsOf } from "../sample.js";
 import { isOneOf } from "../terms.js";
 import { type Unwrapped, unwrappedInputs } from "../wrappers.js";
-import { withIgnored } from "./ignored.js";
+import { isInexact, withIgnored } from "./ignored.js";
 import { inferredTypeText } from "./inferred-type.js";
 import { packageRules } from "./rules.js";
 import { type PackageModule, type PackageTest, packageSource } from "./source.js";
@@ -37,7 +39,8 @@ export interface PackageRun {
 }
 
 const OTHER_SHAPE = "`diff` does not rename keys. Convert each response to the shape of the inputs.";
-const IGNORED_ELEMENTS = 'An `ignore` rule treats list elements differently than "Ignored changes" does.';
+const IGNORED_ELEMENTS =
+  'An `ignore` rule treats `[*]` and list elements differently than "Ignored changes" does.';
 
 /** For a log of differences, which has no documents to run the call on. */
 export function untriedSource(ruleSet: string): string {
@@ -68,7 +71,8 @@ export function packageExport(
 
   // While the question is open, the page counts its keys as removed, as the first call does.
   const judged = tried.find(({ decision }) => "Err" in decision) ?? tried[0];
-  const reason = judged && mismatchReason(judged.decision, shown, comparison, material);
+  const reason =
+    (judged && mismatchReason(judged.decision, shown, comparison, material)) ?? limitOf(material);
   const unlike = reason && redacted(reason, comparison);
 
   const isTestable = unlike === undefined && differing.length > 0 && roles.length === 1;
@@ -126,6 +130,26 @@ function mismatchReason(
   const result = unrepaired.length > 0 ? "finds an immutable difference" : `gives ${action}`;
   const ignoresElements = ignoreChanges.some(({ steps }) => steps?.some((step) => !isKey(step)));
   return `\`diff\` ${result} here, unlike the page.${ignoresElements ? ` ${IGNORED_ELEMENTS}` : ""}`;
+}
+
+/** Where the module differs from the page on other edits than the sample's. */
+function limitOf({ rules, ignoreChanges }: Material): string | undefined {
+  if (isInexact(rules, ignoreChanges)) return IGNORED_ELEMENTS;
+
+  const list = rules.find((rule) => rule.terms.some(isOneOf("keyed")) && hasForcingFact(rule, rules));
+  return (
+    list &&
+    `\`diff\` has no provider facts, so the cost of its key alone decides whether adding or removing an element of \`${list.path}\` replaces.`
+  );
+}
+
+/** Whether a member of a list's elements forces replacement, and provider facts say that or key the list. */
+function hasForcingFact(list: AppliedRule, rules: readonly AppliedRule[]): boolean {
+  const isMember = ({ steps }: AppliedRule) =>
+    steps.length > list.steps.length + 1 && list.steps.every((step, index) => step === steps[index]);
+  return rules.some(
+    (rule) => (list.isFallback || rule.isFallback) && isMember(rule) && rule.terms.some(forcesReplace),
+  );
 }
 
 /** A key can be a secret. */

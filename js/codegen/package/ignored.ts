@@ -6,7 +6,7 @@
 
 import type { AppliedRule, AppliedRules } from "../../bridge/applied-rules.js";
 import { IGNORE } from "../material.js";
-import { ANY } from "../pattern.js";
+import { ANY, isKey } from "../pattern.js";
 import { isOneOf } from "../terms.js";
 
 type Paths = AppliedRules["ignoreChanges"];
@@ -21,8 +21,23 @@ export const isIgnored = (rule: AppliedRule, ignored: Paths): boolean =>
     steps?.every((step, index) => index < rule.steps.length && [ANY, rule.steps[index]].includes(step)),
   );
 
+/** Whether an ignored path leads into the elements of this list. The option then pairs them by position. */
+export const entersList = (list: AppliedRule["steps"], ignored: Paths): boolean =>
+  ignored.some(
+    ({ steps }) =>
+      steps &&
+      steps.length > list.length &&
+      list.every((step, index) => [ANY, step].includes(steps[index] ?? "")),
+  );
+
+/** Whether `ignore` may decide otherwise than the option: for an added element, a map under `[*]`, or a `keyed` list. */
+export const isInexact = (rules: readonly AppliedRule[], ignored: Paths): boolean =>
+  ignored.some(({ path, steps }) => steps && !isKey(steps.at(-1)) && path.endsWith("]")) ||
+  rules.some(({ steps, terms }) => terms.some(isOneOf("keyed")) && entersList(steps, ignored));
+
+/** `unique` stays, because it also orders a replacement that another key forces. */
 export function withIgnored(rules: readonly AppliedRule[], ignored: Paths): AppliedRule[] {
   const kept = (rule: AppliedRule) =>
-    isIgnored(rule, ignored) ? { ...rule, terms: rule.terms.filter(isOneOf("secret")) } : rule;
+    isIgnored(rule, ignored) ? { ...rule, terms: rule.terms.filter(isOneOf("secret", "unique")) } : rule;
   return [...ignoreRules(ignored), ...rules.map(kept).filter(({ terms }) => terms.length > 0)];
 }

@@ -9,7 +9,7 @@ import type { Material } from "../material.js";
 import { ANY, ELEMENT, type PatternStep } from "../pattern.js";
 import { forcesReplace } from "../plan.js";
 import { isOneOf } from "../terms.js";
-import { ignoreRules, withIgnored } from "./ignored.js";
+import { entersList, ignoreRules, withIgnored } from "./ignored.js";
 import { onePerPath, unwrappedPath } from "./rules.js";
 
 const MAX_CLAUSES = 6;
@@ -37,7 +37,7 @@ export function replacementSummary({ rules: all, ignoreChanges }: Material): Ric
   );
 
   const forcing = onePerPath(applying).filter(({ terms }) => terms.some(forcesReplace));
-  const clauses = forcing.map((rule) => clauseOf(rule, applying));
+  const clauses = forcing.map((rule) => clauseOf(rule, applying, ignoreChanges));
   const ignored = enumerate(ignoreRules(ignoreChanges), ({ path }) => code(path));
   return joinRich([sentenceOf(clauses), ignored.length > 0 ? rich`Ignores ${ignored}.` : []]);
 }
@@ -59,7 +59,11 @@ function sentenceOf(clauses: readonly Clause[]): RichText {
   return rich`Replaces only if ${joinRich(texts, ", or ")}${more}.`;
 }
 
-function clauseOf({ path, steps, terms }: AppliedRule, rules: readonly AppliedRule[]): Clause {
+function clauseOf(
+  { path, steps, terms }: AppliedRule,
+  rules: readonly AppliedRule[],
+  ignored: Material["ignoreChanges"],
+): Clause {
   const event = EVENTS[terms.find(forcesReplace)?.name ?? ""] ?? "changes";
   const depth = steps.lastIndexOf(ELEMENT);
   const isMember = depth > 0 && depth < steps.length - 1;
@@ -73,6 +77,13 @@ function clauseOf({ path, steps, terms }: AppliedRule, rules: readonly AppliedRu
       .join("")
       .replace(/^\./, ""),
   );
+
+  if (entersList(steps.slice(0, depth), ignored))
+    return {
+      before: rich`an element of ${list} is added, removed or moved, or its`,
+      subject: member,
+      after: [event],
+    };
 
   // A provider's fact holds for added and removed elements too.
   const isFact = rules.some(

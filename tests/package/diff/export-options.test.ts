@@ -61,6 +61,7 @@ describe("the sentence", () => {
       { disks: "keyed(name)", 'disks[name="boot"].kind': "immutable", "disks[*].name": "mutable" },
     ],
     ["many keys", Object.fromEntries([..."abcdefgh"].map((key) => [key, "immutable"]))],
+    ["an ignored member", { ...KEYED, "disks[*].name": "mutable" }, ignoring("disks[*].size")],
     ["an ignored path", { name: "immutable", "net.cidr": "immutable" }, ignoring("net")],
   ])("for %s is the same in the three code tabs", (_, rules, choices) => {
     const { exported } = page({ size: 1 }, { size: 2 }, { "*": rules }, choices);
@@ -87,6 +88,15 @@ describe("the sentence", () => {
     const { summary = [], run } = session.export("package", true);
     expect([plainText(summary), run?.unlike]).toMatchSnapshot();
   });
+});
+
+test("the npm tab says that a fact does not count for an added element", () => {
+  const side = (instances: number) => ({ instances, data_disk: [{ lun: 0, disk_encryption_set_id: "k" }] });
+  const rules = JSON.stringify({ "*": { data_disk: "keyed(lun)", "data_disk[*].lun": "mutable" } });
+  const inputs = { ...DEFAULT_INPUTS, rules, type: "azurerm_linux_virtual_machine_scale_set" };
+  const settings = { ...settingsOf(inputs), reveal: [], facts };
+  const session = new Session(compare(side(1), side(2), pairOptions(settings)), settings);
+  expect(session.export("package", true).run?.unlike).toMatchSnapshot();
 });
 
 describe("Old's role", () => {
@@ -128,6 +138,29 @@ describe("an ignored path", () => {
     expect([JSON.parse(exported("rules").text), exported("rules").lacks]).toEqual([
       { "*": expected },
       undefined,
+    ]);
+  });
+
+  test("keeps `unique`, so another key's replacement still deletes first", async () => {
+    const rules = { "*": { name: ["immutable", "unique"], zone: "immutable" } };
+    const old = { name: "jobs", zone: "a" };
+    const now = { ...old, zone: "b" };
+    const { exported } = page(old, now, rules, ignoring("name"));
+
+    expect((await moduleOf(exported("package"))).decide(old, now).deleteBeforeReplace).toBe(true);
+    expect(JSON.parse(exported("rules").text)["*"].name.toSorted()).toEqual(["ignore", "unique"]);
+  });
+
+  test.each<[string, object, boolean]>([
+    ["disks[*]", {}, true],
+    ["disks[0].size", { disks: "keyed(name)" }, true],
+    ["disks[*].size", {}, false],
+  ])("%s beside %j has a limit that the sample does not show: %s", (path, rules, hasLimit) => {
+    const side = (zone: string) => ({ zone, disks: [{ name: "a", size: 1 }] });
+    const { exported } = page(side("a"), side("b"), { "*": { zone: "immutable", ...rules } }, ignoring(path));
+    expect([exported("package").run?.unlike, exported("rules").lacks].map(Boolean)).toEqual([
+      hasLimit,
+      hasLimit,
     ]);
   });
 

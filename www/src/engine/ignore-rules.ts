@@ -3,12 +3,12 @@
 import { appliedRulesOf } from "#package/bridge/applied-rules.js";
 import { mergeRules, rulesIn, setWords } from "#package/bridge/rules.js";
 import { refusedRules } from "#package/bridge/valid-rules.js";
-import { ignoreRules, isIgnored } from "#package/codegen/package/ignored.js";
+import { ignoreRules, isIgnored, isInexact } from "#package/codegen/package/ignored.js";
 import type { Options } from "#package/model/options.js";
 import type { Comparison } from "#package/model/report.js";
 import { MASKING_KEYWORDS } from "./keywords.js";
 
-/** Edits only `section`. Undefined if the rules would then be refused, or give another verdict than the option. */
+/** Edits only `section`. Undefined if the rules would then be refused, or may give another verdict than the option. */
 export function withIgnoreRules(
   report: Comparison,
   options: Options & { rules: string },
@@ -17,13 +17,15 @@ export function withIgnoreRules(
   const withOption = report.decide(options);
   const { rules: applied, ignoreChanges } = appliedRulesOf(withOption);
   const expected = takeActions(withOption);
+  if (isInexact(applied, ignoreChanges)) return undefined;
 
   const covered = new Set(applied.filter((rule) => isIgnored(rule, ignoreChanges)).map(({ path }) => path));
   const own = rulesIn(options.rules)?.find(({ type }) => type === section)?.rules ?? [];
   let remaining = options.rules;
   for (const { path, words } of own.filter(({ path }) => covered.has(path))) {
     const isMasked = words.some((word) => MASKING_KEYWORDS.includes(word));
-    remaining = setWords(remaining, section, path, isMasked ? ["secret"] : []);
+    const kept = [...(isMasked ? ["secret"] : []), ...words.filter((word) => word === "unique")];
+    remaining = setWords(remaining, section, path, kept);
   }
 
   const added = ignoreRules(ignoreChanges).map(({ path }) => ({ [section]: { [path]: "ignore" } }));
