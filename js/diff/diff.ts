@@ -36,6 +36,7 @@ import { unchangedDiff } from "./unchanged.js";
  *   object.
  * - An ambiguous order, such as `"14.9"` against `"14.10"` under a bare `increase-only`.
  * - A `set` that is reordered and edited, if matching its elements differently would avoid replacement.
+ * - An added or removed element of a `keyed` list, if only a member would force replacement and the list's key has no cost.
  * - A replacement that may not be an edit: with `oldIs: "state"`, a nested key that only `old` has, and with
  *   `"inputs"`, an added `write-only` value.
  */

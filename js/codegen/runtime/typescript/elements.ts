@@ -1,4 +1,4 @@
-// What an added or removed element of a keyed list costs, by the rule for its key.
+// Decides whether an added or removed element of a keyed list forces replacement.
 
 import type { Rule } from "./rule.js";
 
