@@ -49,7 +49,7 @@ impl ReviewedPlan {
 
         // In any other type, `metadata` is the user's, and two objects may share its `uid`.
         let is_kubernetes = self.change(id).is_some_and(|change| change.r#type.starts_with("kubernetes"));
-        let names = IDENTIFIERS.into_iter().filter(|name| is_kubernetes || !name.ends_with(".uid"));
+        let names = IDENTIFIERS.into_iter().filter(|name| is_kubernetes || !name.contains("metadata"));
         names.flat_map(in_objects).collect()
     }
 
