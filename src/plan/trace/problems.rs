@@ -9,7 +9,7 @@ use crate::secrets::{TableRedactor, redacted_problems};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::sort::Gather;
 use resource_diff::decide::SiteDecision;
-use resource_diff::mistakes::{RuleUsage, Search, rule_mistakes};
+use resource_diff::mistakes::{RuleUsage, SearchedSites, rule_mistakes};
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
@@ -72,7 +72,7 @@ impl ReviewedPlan {
         let Some(resource) = self.resource(id) else { return Vec::new() };
         let sites = &resource.decision().sites;
         let usage = RuleUsage::new(&sites.differences, &resource.documents.new);
-        rule_mistakes(sites, Search::Among(SiteDecision::has_effect), &usage.unused, &|_| false)
+        rule_mistakes(sites, SearchedSites::Among(SiteDecision::has_effect), &usage.unused, &|_| false)
     }
 
     /// Problems with the plan and its values.

@@ -1,6 +1,6 @@
 //! Lists the paths at which a rule would give a change its cost.
 
-use super::Search;
+use super::search::SearchedSites;
 use crate::decide::{DecidedSites, SiteContext};
 use crate::normalize::document_in;
 use crate::rules::Term;
@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 /// The paths of each searched difference, down to `max_depth`.
 pub fn changed_paths(
     sites: &DecidedSites,
-    search: Search,
+    search: SearchedSites,
     max_depth: usize,
 ) -> impl Iterator<Item = BTreeSet<Path>> {
     let mut is_seen = vec![false; sites.differences.paths.count()];
@@ -22,7 +22,7 @@ pub fn changed_paths(
         let mut paths = BTreeSet::new();
         add_value_paths(&context, max_depth, &mut paths);
 
-        if matches!(search, Search::AsWritten) {
+        if matches!(search, SearchedSites::AsWritten) {
             // Each ancestor is visited once, so a string with many differences is parsed once.
             sites.differences.paths.up(context.site.path, |path| {
                 let is_new = !std::mem::replace(&mut is_seen[path.index()], true);

@@ -1,8 +1,8 @@
 //! Finds rules whose path has a typo, such as `regoin: immutable` beside a changed `region`.
 
-use super::Search;
 use super::candidates::CandidateRules;
 use super::changed_paths::changed_paths;
+use super::search::SearchedSites;
 use super::spelling_index::{SpellingIndex, are_similar};
 use crate::decide::DecidedSites;
 use crate::rules::{Rule, Rules};
@@ -24,7 +24,7 @@ pub struct Misspelling<'r> {
 /// `may_match_elsewhere` has no typo.
 pub fn misspelled_costs(
     sites: &DecidedSites,
-    search: Search,
+    search: SearchedSites,
     index: &SpellingIndex,
     suspects: &[Rc<Rule>],
     may_match_elsewhere: &dyn Fn(&Rule) -> bool,
@@ -43,7 +43,7 @@ pub fn misspelled_costs(
 /// that `correct_spelling` finds. `index` must have those rules, and may have more.
 pub fn misspelled_rules<'r>(
     sites: &DecidedSites,
-    search: Search,
+    search: SearchedSites,
     index: &SpellingIndex,
     rules: &'r [Rc<Rule>],
     correct_spelling: Correction,

@@ -13,6 +13,7 @@ mod path_repairs;
 mod references;
 mod repair;
 mod scalar_keywords;
+mod search;
 mod spelling_index;
 mod usage;
 mod write_only;
@@ -22,40 +23,22 @@ pub(crate) use keyed_elements::{undecided_elements, unknown_may_settle};
 pub(crate) use orders::ambiguous_order;
 pub(crate) use references::missing_reference_key;
 pub(crate) use repair::{Repair, repaired};
+pub use search::SearchedSites;
 pub(crate) use spelling_index::SpellingIndex;
 pub use usage::RuleUsage;
 pub(crate) use usage::unused_rules;
 pub(crate) use write_only::find_added_write_only;
 
-use crate::decide::{DecidedSites, SiteDecision};
+use crate::decide::DecidedSites;
 use crate::rules::Rule;
 use json_diff::diagnostic::Problem;
 use std::rc::Rc;
-
-/// Where a mistaken rule may have missed a change.
-#[derive(Clone, Copy)]
-pub enum Search {
-    /// In the differences that pass a test.
-    Among(fn(SiteDecision) -> bool),
-    /// In all that a provider sees if it applies no normalizer. It compares a string whole, so each key of a
-    /// changed string counts.
-    AsWritten,
-}
-
-impl Search {
-    fn test(self) -> fn(SiteDecision) -> bool {
-        match self {
-            Search::Among(test) => test,
-            Search::AsWritten => |decision| decision.has_effect() || decision.classification.is_same(),
-        }
-    }
-}
 
 /// Returns at most one warning for each rule. `unused` are the rules that match nothing here. One that
 /// `may_match_elsewhere` has no typo, however much it resembles a key.
 pub fn rule_mistakes(
     sites: &DecidedSites,
-    search: Search,
+    search: SearchedSites,
     unused: &[Rc<Rule>],
     may_match_elsewhere: &dyn Fn(&Rule) -> bool,
 ) -> Vec<Problem> {
@@ -74,7 +57,7 @@ pub fn rule_mistakes(
 /// or by its shape. `index` must have those rules.
 pub(crate) fn missed_costs(
     sites: &DecidedSites,
-    search: Search,
+    search: SearchedSites,
     index: &SpellingIndex,
     mut suspects: Vec<Rc<Rule>>,
     may_match_elsewhere: &dyn Fn(&Rule) -> bool,

@@ -2,9 +2,9 @@
 //!
 //! A wrong guess blocks a real edit, so only the clearest slips count.
 
-use super::Search;
 use super::misspellings::{Misspelling, misspelled_rules, without_typo};
 use super::repair::Repair;
+use super::search::SearchedSites;
 use super::spelling_index::{SpellingIndex, folded};
 use super::usage::unused_rules;
 use crate::decide::{DecidedSites, SiteDecision};
@@ -16,7 +16,7 @@ use std::rc::Rc;
 /// Returns at most one repair for each rule. `index` must have all rules.
 pub fn path_repairs(sites: &DecidedSites, index: &SpellingIndex) -> Vec<Repair> {
     let rules = sites.differences.rules().rules();
-    let search = Search::Among(SiteDecision::forces_replace);
+    let search = SearchedSites::Among(SiteDecision::forces_replace);
     let mut found = misspelled_rules(sites, search, index, rules, &correct_clear_slip);
 
     // If another rule has the corrected path, its author knows both keys.
