@@ -253,7 +253,7 @@ In a `keyed` list, the cost of the key says whether elements come and go in plac
 |---|---|
 | `"disks[*].name": "mutable"` | Updates. With several keys, each needs the rule. An inherited `mutable` does not count. |
 | `immutable` on `disks[*].name` or `disks` | Replaces |
-| None | `diff` and generated code throw, unless another change replaces. If an unknown value may settle the question, `whyreplace/diff` only reports a possible replacement until it is known. A report predicts a replacement, with a warning. |
+| None | `diff` and generated code throw, unless another change replaces. If an unknown value may settle the question, they report a replacement until it is known. A report predicts a replacement, with a warning. |
 
 A provider's fact, or a rule that selects an element, such as `disks[name="boot"].kind`, counts despite a `mutable` key.
 

@@ -75,6 +75,16 @@ describe.each(PROVIDER_LANGUAGES)("$language", ({ generate, preview }) => {
     }
   });
 
+  test("asks no question that an unknown value may settle", async () => {
+    const lists = [[{ k: "y", v: UNKNOWN }], [Y, UNKNOWN], [X, { k: "y", v: UNKNOWN }]];
+    const previews = lists.map((a) => ({ olds: stored({ a: [X] }), news: { a } }));
+    const [results = []] = await preview([{ source: sourceOf({ "*": UNSTATED }), previews }]);
+
+    const expected = ["replace", "replace", "refused"];
+    expect(results.map((result) => (result.isRefused ? "refused" : actionOf(result)))).toEqual(expected);
+    expect(lists.map((a) => decided({ "*": UNSTATED }, { a: [X] }, { a }))).toEqual(expected);
+  });
+
   test("the error names the list and its key only if an answer is missing", () => {
     expect(sourceOf({ "*": UNSTATED })).toMatch(/ask_?about\(\["a", "a\[\*\]\.k"\]\)/i);
     expect(sourceOf({ "*": IN_PLACE })).not.toMatch(/ask_?about/i);

@@ -82,7 +82,18 @@ def compare_keyed(
         apart = max(removal, compare_items([], [after], alone, compare))
         return edit if apart >= REPLACE else max(apart, UPDATE)
 
-    return compare_items(old, reorder(old, new, keys, matches), rule, judge)
+    action = compare_items(old, reorder(old, new, keys, matches), rule, judge)
+    if action != UNDECIDED or "comes_and_goes" not in child(rule, 0):
+        return action
+
+    # An unknown value may turn out to be the element that seems removed, so a later call decides.
+    kept = [any(matches(i, j) for j in range(len(new))) for i in range(len(old))]
+    return REPLACE if not all(kept) and has_unknown(new) else action
+
+
+def has_unknown(value: Any) -> bool:
+    parts = list(value.values()) if isinstance(value, dict) else value
+    return any(map(has_unknown, parts)) if isinstance(parts, list) else is_unknown(value)
 
 
 def compare_sets(old: list[Any], new: list[Any], rule: Rule) -> int:

@@ -69,7 +69,7 @@ function compareKeyed(
   keys: [string[], string[]],
   matches: (i: number, j: number) => boolean,
 ): number {
-  return compareItems(old, reorder(old, now, keys, matches), rule, (before, after, inner) => {
+  const judge: typeof compare = (before, after, inner) => {
     const edit = compare(before, after, inner);
     if (edit <= UPDATE) return edit;
 
@@ -79,7 +79,13 @@ function compareKeyed(
     const list = { ...rule, names: [inner.names ?? null] };
     const apart = Math.max(compareItems([before], [], list), compareItems([], [after], list));
     return apart >= REPLACE ? edit : Math.max(apart, UPDATE);
-  });
+  };
+  const action = compareItems(old, reorder(old, now, keys, matches), rule, judge);
+  if (action !== UNDECIDED || !child(rule, 0).comesAndGoes) return action;
+
+  // An unknown value may turn out to be the element that seems removed, so a later call decides.
+  const hasRemoval = old.some((_, i) => !now.some((_, j) => matches(i, j)));
+  return hasRemoval && isUnknown(JSON.stringify(now)) ? REPLACE : action;
 }
 
 function compareSets(old: unknown[], now: unknown[], rule: Rule): number {
