@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import { compare, gate, type Options, review, toText } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
+import { withInference } from "#package/facts/fitting-types.js";
 
 type Rules = Record<string, string | string[]>;
 
@@ -88,6 +89,23 @@ test("each row has the effect of its own key", () => {
   const { rows } = compare(OLD, NEW, { rules: { "*": { days: "mutable" } } });
   const effects = Object.fromEntries(rows.map(({ path, effect }) => [path, effect?.verdict]));
   expect(effects).toEqual({ days: "update", ordered: "update-or-replace" });
+});
+
+test("an inferred type makes another key's update likely, but passes no gate", () => {
+  const old = {
+    identifier: "a",
+    engine: "mysql",
+    instance_class: "small",
+    allocated_storage: 50,
+    storage_encrypted: false,
+  };
+  const now = { ...old, instance_class: "large", storage_encrypted: true };
+  const under = (rules: Rules) =>
+    answers(old, now, { storage_encrypted: "mutable", ...rules }, { facts: withInference(facts) });
+  expect([under({}), under({ instance_class: "mutable" })]).toEqual([
+    ["likely-update", "possible", "undecided"],
+    SETTLED,
+  ]);
 });
 
 test("provider facts decide the keys that they list", () => {
