@@ -30,7 +30,12 @@ pub fn agrees_with_compare(text: &str) {
     assert_ne!(comparison.report().format, Format::Refused);
 
     let (result, verdict) = (json!(result), json!(comparison.report().resources[0].verdict));
-    for field in ["action", "atLeast", "changes", "replaces", "deleteBeforeReplace"] {
+    for field in ["action", "changes", "replaces", "deleteBeforeReplace"] {
         assert_eq!(result[field], verdict[field], "{field}");
+    }
+
+    // A report allows that the service has set a nested key that only the state has. `diff` counts it as removed.
+    if comparison.conclusion(0).open.is_none() {
+        assert_eq!(result["atLeast"], verdict["atLeast"]);
     }
 }

@@ -3,7 +3,7 @@
 use json_diff::kinds::Severity;
 use json_diff::pulumi_value::{OMITTED, signature};
 use serde_json::{Map, Value, json};
-use whyreplace::schema::{Action, Certainty, Grade, OldIs, Options, Outcome, UnlistedKind};
+use whyreplace::schema::{Action, Certainty, Grade, KeyReasonKind, OldIs, Options, Outcome, UnlistedKind};
 use whyreplace::{Comparison, ExtraInputs};
 
 use super::accept::{accept, accepted};
@@ -53,7 +53,7 @@ impl Pair {
             return;
         }
         let [fewer, more] = [self.baseline_for(&all).compare(costs), self.compare(&all)];
-        self.assert_weakened(verdict(&more), verdict(&fewer), &all);
+        self.assert_weakened(verdict(&more), upper_bound(&fewer), &all);
         let [fewer, more] = [fewer, more].map(|comparison| both(&comparison.report().resources[0].plain));
         self.assert_weakened(more, fewer, &all);
     }
@@ -98,12 +98,18 @@ impl Pair {
         }
 
         let (achieved, _) = self.verdict(&accepted(rules, &findings, Grade::Likely));
-        let promised = comparison.conclusion(0).normalized.action;
-        assert!(achieved <= promised, "{achieved:?} instead of {promised:?}, with {rules:?}");
+        let conclusion = comparison.conclusion(0);
+        let promised = conclusion.normalized.action;
+        // A provider skips Pulumi's own keys without a rule.
+        let has_engine_key = conclusion.reasons.iter().any(|reason| reason.kind == KeyReasonKind::EngineKey);
+        assert!(
+            has_engine_key || achieved <= promised,
+            "{achieved:?} instead of {promised:?}, with {rules:?}"
+        );
 
         let mut rules = rules.clone();
         for suggestion in suggestions {
-            let (before, rules_before) = (self.verdict(&rules), rules.clone());
+            let (before, rules_before) = (upper_bound(&self.compare(&rules)), rules.clone());
             accept(&mut rules, suggestion);
             if rules == rules_before {
                 // Differences of one group have one suggestion.
@@ -187,6 +193,12 @@ fn verdict(comparison: &Comparison) -> Strength {
 
 fn both(outcome: &Outcome) -> Strength {
     (outcome.action, outcome.at_least)
+}
+
+/// Keys that only Old has lower the weakest action. A rule that compares their object whole ends that doubt.
+fn upper_bound(comparison: &Comparison) -> Strength {
+    let (action, at_least) = verdict(comparison);
+    (action, if comparison.conclusion(0).open.is_some() { action } else { at_least })
 }
 
 /// Whether a missing number has a default and may change in only one direction, so that the default determines the direction.
