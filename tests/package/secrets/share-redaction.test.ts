@@ -3,6 +3,7 @@
 import { describe, expect, test } from "vitest";
 import type { Options, PlainComparison, PlainPlan, PlainReport } from "whyreplace";
 import * as whyreplace from "whyreplace";
+import PACKAGE from "../../../package.json" with { type: "json" };
 import { typesOnly, withoutRanges } from "../../../www/src/share/redaction.js";
 import { allCases, normalizerVectors, planCases } from "../../support/cases.js";
 
@@ -53,9 +54,11 @@ function leaked(report: PlainReport, documents: readonly (string | undefined)[])
   const all = documents.map(read);
   const keys = all.flatMap(keysIn).join("\n");
   const values = new Set(all.flatMap((each) => textsIn(each, NAMES)));
-  // Numbers in a report are counts.
+  // Numbers in a report are counts. Its version is the package's, and can contain a value such as "0.25".
   const counts = (value: unknown) => (typeof value === "number" ? undefined : value);
-  const bare = JSON.parse(JSON.stringify(report, (_, value: unknown) => counts(value))) as unknown;
+  const { version, ...fields } = report;
+  expect(version).toBe(PACKAGE.version);
+  const bare = JSON.parse(JSON.stringify(fields, (_, value: unknown) => counts(value))) as unknown;
   const texts = textsIn(bare, CLOSED).join("\n");
   const isOwn = (value: string) => value.length <= 3 || keys.includes(value) || TYPES.includes(value);
   return [...values].filter((value) => !isOwn(value) && texts.includes(value));
