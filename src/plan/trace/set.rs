@@ -163,7 +163,7 @@ impl PlanSet {
         })
     }
 
-    /// For each stack, the address and the fingerprint of each object that its log refreshes.
+    /// For each stack, the objects that its log refreshes: the address, the fingerprint, and whether the log masks the ID.
     pub fn refreshed_objects(&self) -> Vec<Vec<(String, String, bool)>> {
         let mut by_stack = Vec::new();
         for plan in self.members.iter().map(|member| &member.plan.inputs.plan) {
