@@ -220,7 +220,7 @@ describe("the comparison with the previous plan", () => {
     expect(await comparison.count()).toBe(0);
 
     await shown.after(() => offer.click());
-    expect(oneLine(await comparison.innerText())).toMatch(/1 resolved.*store_topic\.orders/);
+    expect(oneLine(await comparison.innerText())).toMatch(/1 no longer planned.*store_topic\.orders/);
     expect(await shown.rules()).toContain("secret");
   });
 
@@ -232,7 +232,7 @@ describe("the comparison with the previous plan", () => {
 
     await inspector.show(`${FIXED}\n`);
     await shown.after(() => offer.click());
-    expect(await comparison.innerText()).toContain("1 resolved");
+    expect(await comparison.innerText()).toContain("1 no longer planned");
   });
 
   test.each([
@@ -248,7 +248,7 @@ describe("the comparison with the previous plan", () => {
     }
 
     await shown.after(() => offer.click());
-    expect(await comparison.innerText()).toContain("1 resolved");
+    expect(await comparison.innerText()).toContain("1 no longer planned");
   });
 
   test("names every change that it counts", async () => {

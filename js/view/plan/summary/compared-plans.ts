@@ -33,7 +33,7 @@ const OBSTACLE_TEXT = {
     "These plans cannot be compared: they change no resource in common. If they belong to one stack, include the `Refreshing state...` lines, or compare saved plans as JSON.",
   incomplete: "At least one plan is incomplete. It may omit changes, including destructive ones.",
   applied:
-    "Changes were applied between these plans. Resources that the previous plan destroys may already be gone.",
+    "The state changed between these plans. Resources that the previous plan destroys may already be gone.",
 } satisfies Record<Obstacle, string>;
 
 const withFate = ({ losses }: ComparedPlans, ...fates: Fate[]): Loss[] =>
@@ -103,7 +103,7 @@ function comparisonHeadline(plans: ComparedPlans): string {
     new: newLosses(plans).length,
     remaining: withFate(plans, "same", "now-deleted", "now-replaced").length,
     unconfirmed: withFate(plans, "open").length,
-    [isCertain ? "resolved" : "no longer planned"]: withFate(plans, "gone").length,
+    "no longer planned": withFate(plans, "gone").length,
   });
   if (counts.every(([, count]) => count === 0)) return isCertain ? "None in either plan" : "Unknown";
 
