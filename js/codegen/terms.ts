@@ -1,18 +1,18 @@
 // Adapts the core's rules and keywords to the runtime's functions.
 
-import type { AppliedRule, AppliedTerm } from "../bridge/applied-rules.js";
+import type { GeneratorRule, GeneratorTerm } from "../bridge/generator-rules.js";
 
 /** A keyword and its arguments. */
-export interface Term extends Pick<AppliedTerm, "name" | "kind" | "written"> {
+export interface Term extends Pick<GeneratorTerm, "name" | "kind" | "written"> {
   /** The resource options `ignoreChanges` and `replaceOnChanges` are keywords of their own family. */
-  family: AppliedTerm["family"] | "option";
+  family: GeneratorTerm["family"] | "option";
   arguments: readonly unknown[];
   /** Only for a scope keyword: the normalizers before it in its rule, which its arguments pass through. */
   earlier?: readonly Term[];
 }
 
 /** A path pattern and its keywords. */
-export interface PatternRule extends Omit<AppliedRule, "terms"> {
+export interface PatternRule extends Omit<GeneratorRule, "terms"> {
   terms: readonly Term[];
 }
 
@@ -21,13 +21,13 @@ export const isOneOf =
   ({ name }: Pick<Term, "name">) =>
     names.includes(name);
 
-export const patternRule = ({ terms, ...rule }: AppliedRule): PatternRule => ({
+export const patternRule = ({ terms, ...rule }: GeneratorRule): PatternRule => ({
   ...rule,
   // Drop `secret`, which only affects display and needs no generated code.
   terms: withFilledEmpties(terms.filter(({ name }) => name !== "secret").map(termOf)).map(withEarlier),
 });
 
-const termOf = (term: AppliedTerm): Term => ({
+const termOf = (term: GeneratorTerm): Term => ({
   ...term,
   arguments: term.arguments.map((json) => JSON.parse(json)),
 });

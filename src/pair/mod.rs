@@ -18,4 +18,4 @@ pub use conclusion::{
     stream_pairing, stream_reasons, with_objects,
 };
 pub use fix::{corrected_new, data_at_stake, fix, reading, unsafe_removals};
-pub use review::{AppliedRules, ExtraInputs, PairKeys, coverage};
+pub use review::{ExtraInputs, GeneratorRules, PairKeys, coverage};

@@ -1,6 +1,6 @@
 // Generates the page's module for `whyreplace/diff`, and runs its call on the two documents that it comes from.
 
-import type { AppliedRule } from "../../bridge/applied-rules.js";
+import type { GeneratorRule } from "../../bridge/generator-rules.js";
 import { redacted } from "../../bridge/source.js";
 import { type StrictDecision, type StrictResult, strictDiff } from "../../bridge/strict-diff.js";
 import { isUnaligned } from "../../model/conclusion.js";
@@ -144,8 +144,8 @@ function limitOf({ rules, ignoreChanges }: Material): string | undefined {
 }
 
 /** Whether a member of a list's elements forces replacement, and provider facts say that or key the list. */
-function hasForcingFact(list: AppliedRule, rules: readonly AppliedRule[]): boolean {
-  const isMember = ({ steps }: AppliedRule) =>
+function hasForcingFact(list: GeneratorRule, rules: readonly GeneratorRule[]): boolean {
+  const isMember = ({ steps }: GeneratorRule) =>
     steps.length > list.steps.length + 1 && list.steps.every((step, index) => step === steps[index]);
   return rules.some(
     (rule) => (list.isFallback || rule.isFallback) && isMember(rule) && rule.terms.some(forcesReplace),

@@ -1,6 +1,6 @@
 // Says when generated code can replace a resource. It says "only if", and so needs no precedence, scope or trial edit.
 
-import type { AppliedRule } from "../../bridge/applied-rules.js";
+import type { GeneratorRule } from "../../bridge/generator-rules.js";
 import { groupBy } from "../../text/collections.js";
 import { segmentsOf } from "../../text/path-syntax.js";
 import { code, enumerate, joinRich, rich } from "../../view/rich-text.js";
@@ -29,7 +29,7 @@ interface Clause {
 
 export function replacementSummary({ rules: all, ignoreChanges }: Material): RichText {
   // A rule for a wrapped document has a shorter copy, which is the one that applies.
-  const hasCopy = ({ path, steps }: AppliedRule) =>
+  const hasCopy = ({ path, steps }: GeneratorRule) =>
     all.some((other) => other.path === path && other.steps.length < steps.length);
   const applying = withIgnored(
     all.filter((rule) => !hasCopy(rule)),
@@ -60,8 +60,8 @@ function sentenceOf(clauses: readonly Clause[]): RichText {
 }
 
 function clauseOf(
-  { path, steps, terms }: AppliedRule,
-  rules: readonly AppliedRule[],
+  { path, steps, terms }: GeneratorRule,
+  rules: readonly GeneratorRule[],
   ignored: Material["ignoreChanges"],
 ): Clause {
   const event = EVENTS[terms.find(forcesReplace)?.name ?? ""] ?? "changes";
@@ -95,7 +95,7 @@ function clauseOf(
 }
 
 /** Whether a list is `keyed`, and a rule calls each of its keys `mutable`. Its elements then come and go in place. */
-function hasMutableKeys(list: readonly PatternStep[], rules: readonly AppliedRule[]): boolean {
+function hasMutableKeys(list: readonly PatternStep[], rules: readonly GeneratorRule[]): boolean {
   const termsAt = (...wanted: PatternStep[]) =>
     rules
       .filter(({ steps }) => JSON.stringify(steps) === JSON.stringify(wanted))

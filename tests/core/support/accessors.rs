@@ -18,8 +18,8 @@ pub const ACCESSORS: [(&str, Accessor); 50] = [
     ("coverage", |comparison, id| format!("{:?}", comparison.coverage(id))),
     ("conclusion", |comparison, id| format!("{:?}", comparison.conclusion(id))),
     // The user's own rules are returned as they are written.
-    ("applied_rules", |comparison, _| {
-        let rules = comparison.applied_rules().rules;
+    ("generator_rules", |comparison, _| {
+        let rules = comparison.generator_rules().rules;
         format!("{:?}", Vec::from_iter(rules.iter().filter(|rule| rule.is_fallback)))
     }),
     ("classify_sample", |comparison, _| format!("{:?}", comparison.classify_sample())),

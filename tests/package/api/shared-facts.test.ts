@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { compare, type Options, type ProviderFacts } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
-import { appliedRulesOf } from "../../../js/bridge/applied-rules.js";
+import { generatorRulesOf } from "../../../js/bridge/generator-rules.js";
 
 function factsWith(attributes: object, source = "demo 1.0"): ProviderFacts {
   const table = `demo_disk\t${JSON.stringify({ attributes })}\ndemo:index:Disk\t{"as":"demo_disk"}`;
@@ -50,7 +50,7 @@ test("the rules of an absent block follow each call's spelling", () => {
   });
   const paths = (key: string) => {
     const report = compare({ [key]: { size: 1 } }, { [key]: { size: 2 } }, { type: "demo_disk", facts });
-    return appliedRulesOf(report).rules.map(({ path }) => path);
+    return generatorRulesOf(report).rules.map(({ path }) => path);
   };
   expect(paths("boot_disk")).toContain("boot_disk.source.image");
   expect(paths("bootDisk")).toContain("bootDisk.source.image");

@@ -1,6 +1,6 @@
 // Writes the option "Ignored changes" into the exported rule file.
 
-import { appliedRulesOf } from "#package/bridge/applied-rules.js";
+import { generatorRulesOf } from "#package/bridge/generator-rules.js";
 import { mergeRules, rulesIn, setWords } from "#package/bridge/rules.js";
 import { refusedRules } from "#package/bridge/valid-rules.js";
 import { ignoreRules, isIgnored, isInexact } from "#package/codegen/package/ignored.js";
@@ -15,7 +15,7 @@ export function withIgnoreRules(
   section: string,
 ): string | undefined {
   const withOption = report.decide(options);
-  const { rules: applied, ignoreChanges } = appliedRulesOf(withOption);
+  const { rules: applied, ignoreChanges } = generatorRulesOf(withOption);
   const expected = takeActions(withOption);
   if (isInexact(applied, ignoreChanges)) return undefined;
 

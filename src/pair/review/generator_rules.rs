@@ -14,12 +14,12 @@ use resource_diff::rules::{EqualityWord, Rule, Rules, Scope, Term, Word};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// `js/bridge/applied-rules.ts` declares the same types.
+/// `js/bridge/generator-rules.ts` declares the same types.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct AppliedRules {
+pub struct GeneratorRules {
     /// In each family of keywords, the first rule that ends at a path wins.
-    pub rules: Vec<AppliedRule>,
+    pub rules: Vec<GeneratorRule>,
     /// The provider and version whose facts are among the rules.
     fact_source: Option<String>,
     ignore_changes: Vec<OptionPattern>,
@@ -38,17 +38,17 @@ struct Wrappers {
 
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct AppliedRule {
+pub struct GeneratorRule {
     path: String,
     /// The copy of a rule for an unwrapped document lacks the steps of the wrapper, which `path` has.
     steps: Vec<PatternStep>,
-    terms: Vec<AppliedTerm>,
+    terms: Vec<GeneratorTerm>,
     /// Whether it is not the user's, but comes from provider facts or ignores a field that Kubernetes sets.
     pub is_fallback: bool,
 }
 
 #[derive(Debug, Serialize)]
-struct AppliedTerm {
+struct GeneratorTerm {
     name: &'static str,
     family: Family,
     kind: Option<EqualityKind>,
@@ -73,15 +73,15 @@ enum PatternStep {
     Wildcard(&'static str),
 }
 
-impl AppliedRules {
+impl GeneratorRules {
     /// The user's rules alone, for a resource without a wrapper.
-    pub fn of_user(rules: &Rules) -> AppliedRules {
-        AppliedRules { rules: ranked(rules.rules(), &[], &[]), ..AppliedRules::default() }
+    pub fn of_user(rules: &Rules) -> GeneratorRules {
+        GeneratorRules { rules: ranked(rules.rules(), &[], &[]), ..GeneratorRules::default() }
     }
 }
 
 impl ReviewedPair {
-    pub fn applied_rules(&self) -> AppliedRules {
+    pub fn generator_rules(&self) -> GeneratorRules {
         let options = &self.resource.decision().options;
         let (old_root, new_root) = (&self.aligned.old_root, &self.aligned.new_root);
 
@@ -89,7 +89,7 @@ impl ReviewedPair {
         let facts = self.facts.as_ref().filter(|_| !of_facts.is_empty());
         let fallbacks = [self.server_field_rules(), of_facts].concat();
 
-        AppliedRules {
+        GeneratorRules {
             rules: ranked(self.rules.for_provider().rules(), &fallbacks, &[old_root, new_root]),
             fact_source: facts.map(|applied| applied.facts.source.to_string()),
             ignore_changes: option_patterns(&options.ignore_changes),
@@ -143,7 +143,7 @@ impl ReviewedPair {
 
 /// Orders rules by their first more specific step. One that was written for a wrapped document also gets a copy, for the same
 /// values without the wrapper.
-fn ranked(own: &[Rc<Rule>], fallbacks: &[Rc<Rule>], wrappers: &[&Path]) -> Vec<AppliedRule> {
+fn ranked(own: &[Rc<Rule>], fallbacks: &[Rc<Rule>], wrappers: &[&Path]) -> Vec<GeneratorRule> {
     let own = own.iter().map(|rule| (rule, false));
     let mut given: Vec<_> = own.chain(fallbacks.iter().map(|rule| (rule, true))).collect();
     given.order_by_key(|(rule, _)| ranks(&rule.pattern.0));
@@ -156,13 +156,13 @@ fn ranked(own: &[Rc<Rule>], fallbacks: &[Rc<Rule>], wrappers: &[&Path]) -> Vec<A
     }
     all.order_by_key(|(steps, _)| ranks(steps));
 
-    let applied = all.into_iter().map(|(steps, (rule, is_fallback))| AppliedRule {
+    let listed = all.into_iter().map(|(steps, (rule, is_fallback))| GeneratorRule {
         path: rule.pattern.to_string(),
         steps: steps_of(steps),
-        terms: rule.words.iter().map(applied_term).collect(),
+        terms: rule.words.iter().map(generator_term).collect(),
         is_fallback: *is_fallback,
     });
-    applied.collect()
+    listed.collect()
 }
 
 /// The order in which `Patterns::next` tries the steps.
@@ -206,8 +206,8 @@ fn steps_of(steps: &[Step]) -> Vec<PatternStep> {
     converted.collect()
 }
 
-fn applied_term(term: &Term) -> AppliedTerm {
-    AppliedTerm {
+fn generator_term(term: &Term) -> GeneratorTerm {
+    GeneratorTerm {
         name: term.word.entry().name,
         family: term.word.family(),
         kind: term.word.equality().map(EqualityWord::kind),
@@ -230,7 +230,7 @@ fn argument_json(argument: &Literal) -> String {
 }
 
 /// Only what comes from the documents is redacted. The user's own rules and options must work as they are written.
-impl Redact for AppliedRules {
+impl Redact for GeneratorRules {
     fn redact(&mut self, redaction: &Redaction) {
         self.wrappers.response.redact(redaction);
         self.wrappers.inputs.redact(redaction);

@@ -1,4 +1,4 @@
-// Reads the rules that a generated provider implements. See src/pair/review/applied_rules.rs.
+// Reads the rules that a generated provider implements. See src/pair/review/generator_rules.rs.
 
 import type { WordDescription } from "../generated/types.js";
 import type { RuleSet } from "../model/options.js";
@@ -10,18 +10,18 @@ import { handleOf } from "./source.js";
 /** Keys start with a dot, and numbers are list indexes. `[?]` and `?` stand for `[name="PORT"]` and `["aws:*"]`. */
 export type PatternStep = `.${string}` | number | "[*]" | "*" | "[?]" | "?";
 
-export interface AppliedTerm extends Pick<WordDescription, "name" | "family" | "kind"> {
+export interface GeneratorTerm extends Pick<WordDescription, "name" | "family" | "kind"> {
   /** Each is JSON text. */
   arguments: readonly string[];
   /** The keyword's source text. */
   written: string;
 }
 
-export interface AppliedRule {
+export interface GeneratorRule {
   path: string;
   /** The copy of a rule for an unwrapped document lacks the steps of the wrapper, which `path` has. */
   steps: readonly PatternStep[];
-  terms: readonly AppliedTerm[];
+  terms: readonly GeneratorTerm[];
   /** Whether it is not the user's, but comes from provider facts or the core. */
   isFallback?: boolean;
 }
@@ -42,9 +42,9 @@ export interface Wrappers {
   isMerged: boolean;
 }
 
-export interface AppliedRules {
+export interface GeneratorRules {
   /** In each family of keywords, the first rule that ends at a path wins. */
-  rules: AppliedRule[];
+  rules: GeneratorRule[];
   /** The provider and version whose facts are among the rules. */
   factSource: string | null;
   ignoreChanges: OptionPattern[];
@@ -52,14 +52,14 @@ export interface AppliedRules {
   wrappers: Wrappers;
 }
 
-export const appliedRulesOf = (comparison: Comparison): AppliedRules =>
-  handleOf(comparison).use((held) => held.appliedRules()) as AppliedRules;
+export const generatorRulesOf = (comparison: Comparison): GeneratorRules =>
+  handleOf(comparison).use((held) => held.generatorRules()) as GeneratorRules;
 
 /** @throws TypeError if the rules cover several types. */
-export function appliedRulesIn(rules: RuleSet | string | Uint8Array): AppliedRules {
+export function generatorRulesIn(rules: RuleSet | string | Uint8Array): GeneratorRules {
   const text = encoded(rules, "rules");
   const result = call(
-    (module) => module.appliedRules(buffer(text)) as { Ok: AppliedRules } | { Err: string },
+    (module) => module.generatorRules(buffer(text)) as { Ok: GeneratorRules } | { Err: string },
   );
   if ("Err" in result) throw new TypeError(result.Err);
   return result.Ok;
