@@ -8,8 +8,9 @@ import type { Diff } from "whyreplace/diff";
 import { facts } from "whyreplace/provider-facts";
 import { withInference } from "#package/facts/fitting-types.js";
 import { plainText } from "#package/view/rich-text.js";
+import { type ExportKind, exportOf, forecastFor } from "../../../www/src/engine/exports.js";
 import { DEFAULT_INPUTS, type Inputs, pairOptions, settingsOf } from "../../../www/src/engine/inputs.js";
-import { type ExportKind, Session } from "../../../www/src/engine/session.js";
+import { Session } from "../../../www/src/engine/session.js";
 import { NO_SELECTION } from "../../../www/src/report/types.js";
 import { nestedPair } from "../../support/nested-pairs.js";
 import { runTypeScript } from "../../support/normalizers.js";
@@ -34,7 +35,7 @@ function page(old: Props, now: Props, rules: object, choices: Choices = {}) {
   const settings = { ...settingsOf(inputs), reveal: [], facts: { tables: {}, schemas: "" } };
   const session = new Session(compare(old, now, pairOptions(settings)), settings);
   const action = session.presenter.result(NO_SELECTION).pair?.outcomes.at(-1)?.action;
-  return { session, action, exported: (kind: ExportKind) => session.export(kind, true) };
+  return { session, action, exported: (kind: ExportKind) => exportOf(session, kind, true) };
 }
 
 function moduleOf({ text }: { text: string }): Promise<Decider> {
@@ -85,7 +86,7 @@ describe("the sentence", () => {
       compare(old, { ...old, function_name: "b" }, pairOptions(settings)),
       settings,
     );
-    const { summary = [], run } = session.export("package", true);
+    const { summary = [], run } = exportOf(session, "package", true);
     expect([plainText(summary), run?.unlike]).toMatchSnapshot();
   });
 });
@@ -96,7 +97,7 @@ test("the npm tab says that a fact does not count for an added element", () => {
   const inputs = { ...DEFAULT_INPUTS, rules, type: "azurerm_linux_virtual_machine_scale_set" };
   const settings = { ...settingsOf(inputs), reveal: [], facts };
   const session = new Session(compare(side(1), side(2), pairOptions(settings)), settings);
-  expect(session.export("package", true).run?.unlike).toMatchSnapshot();
+  expect(exportOf(session, "package", true).run?.unlike).toMatchSnapshot();
 });
 
 describe("Old's role", () => {
@@ -241,7 +242,7 @@ describe("with seeded answers and options", () => {
       const { changes, replaces = [], isRefused = false } = answers[index]?.diffs[0] ?? {};
       const given = replaces.length > 0 ? "replace" : ["no-op", "update"][Number(changes)];
       const label = `seed ${seeds[index]}`;
-      expect(isRefused, label).toBe(session.forecast("typescript", true)?.isExistingRefused);
+      expect(isRefused, label).toBe(forecastFor(session, "typescript", true)?.isExistingRefused);
       if (!isRefused && code.lacks === undefined) expect(given, label).toBe(action);
     }
   });
