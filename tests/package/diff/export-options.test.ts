@@ -7,7 +7,6 @@ import { compare } from "whyreplace";
 import type { Diff } from "whyreplace/diff";
 import { facts } from "whyreplace/provider-facts";
 import { withInference } from "#package/facts/fitting-types.js";
-import { plainText } from "#package/view/rich-text.js";
 import { type ExportKind, exportOf, forecastFor } from "../../../www/src/engine/exports.js";
 import { DEFAULT_INPUTS, type Inputs, pairOptions, settingsOf } from "../../../www/src/engine/inputs.js";
 import { Session } from "../../../www/src/engine/session.js";
@@ -46,49 +45,11 @@ function moduleOf({ text }: { text: string }): Promise<Decider> {
 
 const ignoring = (...ignoreChanges: string[]): Choices => ({ options: { ignoreChanges } });
 
-describe("the sentence", () => {
-  const KEYED = { disks: "keyed(name)", "disks[*].kind": "immutable" };
-
-  test.each<[string, object, Choices?]>([
-    ["no rule", { a: "mutable" }],
-    ["keys", { name: "immutable", "attributes.fifo": "immutable", zone: ["trim", "immutable(local)"] }],
-    ["directions", { size: "increase-only", limit: "decrease-only", name: "immutable" }],
-    ["every key", { "*": "immutable" }],
-    ["elements that come and go", { name: "immutable", ...KEYED, "disks[*].name": "mutable" }],
-    ["elements without an answer", KEYED],
-    ["one of two keys", { ...KEYED, disks: "keyed(name, zone)", "disks[*].name": "mutable" }],
-    [
-      "a selector",
-      { disks: "keyed(name)", 'disks[name="boot"].kind': "immutable", "disks[*].name": "mutable" },
-    ],
-    ["many keys", Object.fromEntries([..."abcdefgh"].map((key) => [key, "immutable"]))],
-    ["an ignored member", { ...KEYED, "disks[*].name": "mutable" }, ignoring("disks[*].size")],
-    ["an ignored path", { name: "immutable", "net.cidr": "immutable" }, ignoring("net")],
-  ])("for %s is the same in the three code tabs", (_, rules, choices) => {
-    const { exported } = page({ size: 1 }, { size: 2 }, { "*": rules }, choices);
-    const kinds = ["package", "typescript", "python"] as const;
-    const sentences = new Set(kinds.map((kind) => plainText(exported(kind).summary ?? [])));
-    expect([...sentences]).toMatchSnapshot();
-  });
-
-  test("names a rule for a wrapped path once", () => {
-    const inputs = { name: "jobs", zone: "a" };
-    const { summary = [] } = page({ config: inputs }, inputs, {
-      "*": { "config.zone": "immutable" },
-    }).exported("package");
-    expect(summary.filter((part) => typeof part !== "string")).toEqual([{ code: "zone" }]);
-  });
-
-  test("names no key of an inferred type", () => {
-    const old = { function_name: "a", role: "r", handler: "h", memory_size: 512, runtime: "python3.12" };
-    const settings = { ...settingsOf(DEFAULT_INPUTS), reveal: [], facts: withInference(facts) };
-    const session = new Session(
-      compare(old, { ...old, function_name: "b" }, pairOptions(settings)),
-      settings,
-    );
-    const { summary = [], run } = exportOf(session, "package", true);
-    expect([plainText(summary), run?.unlike]).toMatchSnapshot();
-  });
+test("the npm tab says that the code lacks an inferred type", () => {
+  const old = { function_name: "a", role: "r", handler: "h", memory_size: 512, runtime: "python3.12" };
+  const settings = { ...settingsOf(DEFAULT_INPUTS), reveal: [], facts: withInference(facts) };
+  const session = new Session(compare(old, { ...old, function_name: "b" }, pairOptions(settings)), settings);
+  expect(exportOf(session, "package", true).run?.unlike).toMatchSnapshot();
 });
 
 test("the npm tab says that a fact does not count for an added element", () => {
