@@ -1,7 +1,7 @@
 // A value inside a reordered list or a JSON string has a row of its own, with its own marks and mutability.
 /** @module-tag browser */
 
-import { beforeEach, describe, expect, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 import { Site, violations } from "../support/browser/page.js";
 
 const site = await Site.open();
@@ -78,45 +78,6 @@ test.each<[key: string, old: object, now: object, rules: object]>([
 
   await shown.after(() => page.keyboard.press("ControlOrMeta+z"));
   expect(JSON.parse(await shown.rules())).toEqual({ "*": {} });
-});
-
-describe("a forcing answer about a member of a list's elements", () => {
-  const [old, now] = [[{ name: "web", port: 80 }], [{ name: "web", port: 81 }]];
-  const menu = () => shown.mutability("listeners[*].port");
-  const show = (rules = {}) => compare({ listeners: [ADMIN, ...old] }, { listeners: [ADMIN, ...now] }, rules);
-  const groups = () =>
-    shown.attributes('select[aria-label="Mutability: listeners[*].port"] optgroup', "label");
-  const KEYED = { listeners: "keyed(name)", "listeners[*].port": "immutable" };
-
-  async function rulesAfter(choice: string) {
-    await shown.after(() => menu().selectOption(choice));
-    expect(await menu().inputValue()).toBe(choice);
-    return JSON.parse(await shown.rules())["*"];
-  }
-
-  test("gives the key its cost, and takes it back", async () => {
-    await show();
-    expect(await groups()).toEqual([
-      "In all elements, also added and removed ones",
-      "In each existing element",
-    ]);
-
-    expect(await rulesAfter("existing:immutable")).toEqual({ ...KEYED, "listeners[*].name": "mutable" });
-    expect(await rulesAfter("immutable")).toEqual({ ...KEYED, "listeners[*].name": "immutable" });
-    expect(await rulesAfter("mutable")).toEqual({ ...KEYED, "listeners[*].port": "mutable" });
-  });
-
-  test("is in neither group while the key has no cost", async () => {
-    await show(KEYED);
-
-    expect(await menu().inputValue()).toBe("unstated:immutable");
-    expect(await rulesAfter("immutable")).toEqual({ ...KEYED, "listeners[*].name": "immutable" });
-  });
-
-  test("covers all elements if no key matches them", async () => {
-    await compare({ listeners: [{ port: 80 }] }, { listeners: [{ port: 81 }] });
-    expect(await groups()).toHaveLength(1);
-  });
 });
 
 test("the details say if a value forces replacement only as a part of its string", async () => {

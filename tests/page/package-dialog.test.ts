@@ -80,7 +80,7 @@ test("it runs the call on YAML, without the labels of a log", async () => {
   await shown.compare("olds:\n  size: 1", "news:\n  size: 2");
   await shown.openExport("package");
   expect(await statements()).toEqual([
-    "Never replaces: no key is marked.",
+    "Only the rules below can force a replacement.",
     "With Old as the last inputs: update (size).",
   ]);
 });
@@ -117,20 +117,6 @@ test.each(["editRules", "decide"])(
     expect(await shown.exportedText()).toContain('name: "immutable"');
   },
 );
-
-test("an unchanged member can be immutable in each existing element", async () => {
-  const columns = [
-    { name: "id", kind: "text" },
-    { name: "age", kind: "number" },
-  ];
-  await compare({ columns, size: 1 }, { columns, size: 2 }, { columns: "keyed(name)" });
-  await shown.showOtherKeys();
-  await page.getByRole("button", { name: "unchanged in columns" }).click();
-  await shown.after(() => shown.mutability("columns[*].kind").selectOption("existing:immutable"));
-
-  await shown.openExport("package");
-  expect(await statements()).toContain("Replaces only if kind changes in an existing element of columns.");
-});
 
 test("it says why the rules are refused", async () => {
   await compare({ zone: "a" }, { zone: "b" }, { zone: ["ignore", "immutable"] });

@@ -179,6 +179,6 @@ test("an answer about one listener's port protects every listener", async () => 
 
   const rules = await page.locator("why-replace").evaluate((element) => Reflect.get(element, "rules"));
   expect(JSON.parse(rules)).toEqual({
-    "*": { listeners: "keyed(name)", "listeners[*].name": "immutable", "listeners[*].port": "immutable" },
+    "*": { listeners: "keyed(name)", "listeners[*].port": "immutable" },
   });
 });

@@ -61,6 +61,32 @@ test("the npm tab says that a fact does not count for an added element", () => {
   expect(exportOf(session, "package", true).run?.unlike).toMatchSnapshot();
 });
 
+describe("a keyed list whose key has no cost", () => {
+  const side = { disks: [{ name: "boot", kind: "ssd" }] };
+  const KEYED = { disks: "keyed(name)", "disks[*].kind": "immutable" };
+
+  test.each(["package", "typescript", "python"] as const)(
+    "gets a question instead of the code: %s",
+    (kind) => {
+      const { text, openLists } = page(side, side, { "*": KEYED }).exported(kind);
+      expect([text, openLists]).toEqual(["", new Map([["disks", ["disks[*].name"]]])]);
+    },
+  );
+
+  test("does not hold back the rule file", () => {
+    expect(JSON.parse(page(side, side, { "*": KEYED }).exported("rules").text)).toEqual({ "*": KEYED });
+  });
+
+  test.each([
+    ["mutable", "update"],
+    ["immutable", "replace"],
+  ])("once it is %s, gives a module that decides on %s for an added element", async (cost, action) => {
+    const { exported } = page(side, side, { "*": { ...KEYED, "disks[*].name": cost } });
+    const { decide } = await moduleOf(exported("package"));
+    expect(decide(side, { disks: [...side.disks, { name: "data", kind: "hdd" }] }).action).toBe(action);
+  });
+});
+
 describe("Old's role", () => {
   const [old, now] = [{ zone: "a", note: "x" }, { zone: "b" }];
 
@@ -173,7 +199,12 @@ describe("with seeded answers and options", () => {
         ...(random(8) === 0 && { remote: JSON.stringify({ ...old, name: "other" }) }),
       },
     };
-    return { old, now, choices, ...page(old, now, { [type || "*"]: answers }, choices) };
+    const pageWith = (own: object) => page(old, now, { [type || "*"]: own }, choices);
+
+    const { openLists = [] } = pageWith(answers).exported("package");
+    const keys = [...openLists.values()].flat();
+    const costs = keys.map((key) => [key, ["mutable", "immutable"][random(2)]]);
+    return { old, now, choices, ...pageWith({ ...answers, ...Object.fromEntries(costs) }) };
   }
 
   const seeds = Array.from({ length: scaled(140) }, (_, index) => index + 1);

@@ -3,10 +3,11 @@
 import type { Comparison } from "whyreplace";
 import { mergeRules, RuleError, toPython, toRules, toTypeScript } from "whyreplace";
 import { topLevelKeysOf } from "#package/bridge/source.js";
+import { keyedElementsOf } from "#package/codegen/elements.js";
 import { type Forecast, forecastOf } from "#package/codegen/forecast.js";
 import { materialOf } from "#package/codegen/material.js";
 import { packageExport, untriedSource } from "#package/codegen/package/export.js";
-import { replacementSummary } from "#package/codegen/package/summary.js";
+import { planFor } from "#package/codegen/plan.js";
 import { PYTHON } from "#package/codegen/python.js";
 import { TYPESCRIPT } from "#package/codegen/typescript.js";
 import { differencesIn, supportedSuggestions } from "#package/model/differences.js";
@@ -32,6 +33,7 @@ export type ExportKind = "package" | "typescript" | "python" | "rules" | "markdo
 
 const INVALID_RULES = "Fix the error in the rules first. Without them, an export could show their secrets.";
 const IGNORE_RULES = "Each ignored path is written as `ignore`, in place of the other rules at or below it.";
+const ONLY_RULES = "Only the rules below can force a replacement.";
 const NO_OBJECTS =
   "No code can be generated: Old and New must be objects with the properties of one resource.";
 
@@ -52,10 +54,12 @@ export function exportOf(
   if (!isPlan(report) && !areObjects(report)) throw new DisplayError(NO_OBJECTS);
 
   try {
-    const summary = replacementSummary(materialOf(rules, isPlan(report) ? undefined : report));
+    const openLists = openListsOf(report, kind, rules);
+    if (openLists.size > 0) return { ...exportedText(""), openLists };
+
     const lacks = lacksOf(session, kind === "package" ? kind : "provider");
     const code = kind === "package" ? packageCode(session, rules) : providerCode(session, kind, rules);
-    return { ...code, summary, lacks };
+    return { ...code, summary: [ONLY_RULES], lacks };
   } catch (error) {
     throw error instanceof RuleError ? new DisplayError(error.message) : error;
   }
@@ -69,7 +73,16 @@ export function forecastFor(
 ): Forecast | undefined {
   const report = session.redacted;
   if (isPlan(report) || report.format === "refused") return undefined;
-  return forecastOf(kind === "python" ? PYTHON : TYPESCRIPT, exportedRules(session, withSuggestions), report);
+  return forecastOf(languageOf(kind), exportedRules(session, withSuggestions), report);
+}
+
+const languageOf = (kind: ExportKind) => (kind === "python" ? PYTHON : TYPESCRIPT);
+
+/** The lists about which a provider's code would ask. In the npm module, provider facts are ordinary rules. */
+function openListsOf(report: Report, kind: ExportKind, rules: string): Map<string, string[]> {
+  const material = materialOf(rules, isPlan(report) ? undefined : report);
+  if (kind === "package") material.rules = material.rules.map((rule) => ({ ...rule, isFallback: false }));
+  return keyedElementsOf(planFor(languageOf(kind), material).root).unstated;
 }
 
 function ruleFile(session: Session, rules: string): ExportedText {
@@ -102,9 +115,9 @@ function packageCode({ redacted: report, presenter }: Session, rules: string): E
 }
 
 function providerCode({ redacted: report }: Session, kind: ExportKind, rules: string): ExportedText {
-  const [generate, language] = kind === "python" ? [toPython, PYTHON] : [toTypeScript, TYPESCRIPT];
+  const generate = kind === "python" ? toPython : toTypeScript;
   const code = exportedText(generate(rules, isPlan(report) ? undefined : report), CODE_PREVIEW_LENGTH);
-  return { ...code, parts: sourceParts(language, code.text) };
+  return { ...code, parts: sourceParts(languageOf(kind), code.text) };
 }
 
 /** No option applies to a plan. */
