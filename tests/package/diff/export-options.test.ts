@@ -152,6 +152,17 @@ describe("an ignored path", () => {
     ]);
   });
 
+  test("becomes a rule beside one that stays an option", () => {
+    const side = (zone: string) => ({ zone, disks: [{ name: "a", kind: zone }] });
+    const rules = { "*": { zone: "immutable", disks: "keyed(name)" } };
+    const { text, lacks } = page(side("a"), side("b"), rules, ignoring("zone", "disks[0].kind")).exported(
+      "rules",
+    );
+
+    expect(JSON.parse(text)).toEqual({ "*": { zone: "ignore", disks: "keyed(name)" } });
+    expect(lacks).toContain("`--ignore-changes 'disks[0].kind'`");
+  });
+
   test("changes no other type's rules", () => {
     const others = { "*": { net: "immutable" }, queue: own };
     const { exported } = page(old, now, { ...others, topic: own }, { ...ignoring("net"), type: "topic" });

@@ -14,7 +14,7 @@ import { differencesIn, supportedSuggestions } from "#package/model/differences.
 import { manifestTypesOf } from "#package/model/manifest-types.js";
 import type { Report } from "#package/model/report.js";
 import { isPlan, isWholePlan, resourcesOf } from "#package/model/resources.js";
-import { fromMarkup } from "#package/view/rich-text.js";
+import { code, enumerate, fromMarkup, rich } from "#package/view/rich-text.js";
 import type { RichText } from "#package/view/types.js";
 import { exportedMarkdown } from "../report/assumption.js";
 import { DisplayError } from "../report/errors.js";
@@ -32,7 +32,7 @@ import { type ExportTarget, lackingOptions, statedOptions } from "./stated-optio
 export type ExportKind = "package" | "typescript" | "python" | "rules" | "markdown" | "report";
 
 const INVALID_RULES = "Fix the error in the rules first. Without them, an export could show their secrets.";
-const IGNORE_RULES = "Each ignored path is written as `ignore`, in place of the other rules at or below it.";
+const IGNORE_RULES = "Written as `ignore`, in place of the other rules at or below each path:";
 const ONLY_RULES = "Only the rules below can force a replacement.";
 const NO_OBJECTS =
   "No code can be generated: Old and New must be objects with the properties of one resource.";
@@ -58,8 +58,8 @@ export function exportOf(
     if (openLists.size > 0) return { ...exportedText(""), openLists };
 
     const lacks = lacksOf(session, kind === "package" ? kind : "provider");
-    const code = kind === "package" ? packageCode(session, rules) : providerCode(session, kind, rules);
-    return { ...code, summary: [ONLY_RULES], lacks };
+    const source = kind === "package" ? packageCode(session, rules) : providerCode(session, kind, rules);
+    return { ...source, summary: [ONLY_RULES], lacks };
   } catch (error) {
     throw error instanceof RuleError ? new DisplayError(error.message) : error;
   }
@@ -87,22 +87,21 @@ function openListsOf(report: Report, kind: ExportKind, rules: string): Map<strin
 
 function ruleFile(session: Session, rules: string): ExportedText {
   const { settings, redacted: report } = session;
-  const ignoring =
-    !isPlan(report) && settings.ignoreChanges?.length
-      ? withIgnoreRules(
-          report,
-          pairOptions({ ...session.redactedSettings, rules }),
-          parseRules(rules, targetOf(settings, report)).section,
-        )
-      : undefined;
+  const { ignoreChanges: all = [] } = settings;
+  const options = pairOptions({ ...session.redactedSettings, rules });
+  const { rules: ignoring, ignoreChanges = [] } =
+    isPlan(report) || all.length === 0
+      ? options
+      : withIgnoreRules(report, options, parseRules(rules, targetOf(settings, report)).section);
+  const written = all.filter((path) => !ignoreChanges.includes(path));
 
-  const { text, losesComments } = editInPlace(settings.rules, () => ignoring ?? rules);
+  const { text, losesComments } = editInPlace(settings.rules, () => ignoring);
   return {
     ...exportedText(text),
     extension: extensionOf(text),
     losesComments,
-    summary: ignoring === undefined ? undefined : fromMarkup(IGNORE_RULES),
-    lacks: lacksOf(session, "rules", ignoring === undefined ? settings : { ...settings, ignoreChanges: [] }),
+    summary: written.length > 0 ? rich`${fromMarkup(IGNORE_RULES)} ${enumerate(written, code)}.` : undefined,
+    lacks: lacksOf(session, "rules", { ...settings, ignoreChanges }),
   };
 }
 
@@ -116,8 +115,8 @@ function packageCode({ redacted: report, presenter }: Session, rules: string): E
 
 function providerCode({ redacted: report }: Session, kind: ExportKind, rules: string): ExportedText {
   const generate = kind === "python" ? toPython : toTypeScript;
-  const code = exportedText(generate(rules, isPlan(report) ? undefined : report), CODE_PREVIEW_LENGTH);
-  return { ...code, parts: sourceParts(languageOf(kind), code.text) };
+  const source = exportedText(generate(rules, isPlan(report) ? undefined : report), CODE_PREVIEW_LENGTH);
+  return { ...source, parts: sourceParts(languageOf(kind), source.text) };
 }
 
 /** No option applies to a plan. */
