@@ -124,3 +124,18 @@ describe("choices in a row", () => {
     expect(await shown.mutability("retention_ms").isDisabled()).toBe(true);
   });
 });
+
+test("the heading and the footer say whether the provider's applying the rules has an effect", async () => {
+  const labels = async () => [
+    await shown.page.locator("th.effects").textContent(),
+    (await shown.page.locator(".basis").innerText()).includes("Options: provider applies the rules"),
+  ];
+  await shown.compare('{"identifier": "a"}', '{"identifier": "b"}', '{"*": {"identifier": "immutable"}}');
+  expect(await labels()).toEqual(["Effect as written", false]);
+
+  await shown.after(() => shown.set({ rulesApplied: true, oldIs: undefined }));
+  expect(await labels()).toEqual(["Effect", true]);
+
+  await shown.after(() => shown.set({ type: "aws_db_instance" }));
+  expect(await labels()).toEqual(["Effect as written", false]);
+});

@@ -122,7 +122,9 @@ function providerCode({ redacted: report }: Session, kind: ExportKind, rules: st
 /** No option applies to a plan. */
 function lacksOf(session: Session, target: ExportTarget, settings = session.settings): string | undefined {
   if (isPlan(session.report)) return undefined;
-  return lackingOptions(target, statedOptions(settings, session.hasDismissedType()), settings.type);
+
+  const options = statedOptions(settings, session.report.conclusion, session.hasDismissedType());
+  return lackingOptions(target, options, settings.type);
 }
 
 function exportedRules(session: Session, withSuggestions: boolean): string {

@@ -1,5 +1,6 @@
 // The options that decide a verdict on two documents, and the exports that each of them reaches.
 
+import type { Conclusion } from "whyreplace";
 import { shellWord } from "#package/text/literals.js";
 import type { Settings } from "./inputs.js";
 
@@ -16,8 +17,14 @@ export interface StatedOption {
 const CODE = ["package", "provider"] as const;
 
 /** `hasDismissedType` says whether the documents would otherwise have an inferred type. */
-export function statedOptions(settings: Omit<Settings, "reveal">, hasDismissedType = false): StatedOption[] {
-  const { oldIs, rulesApplied, dialect, ignoreChanges = [], providerFacts } = settings;
+export function statedOptions(
+  settings: Omit<Settings, "reveal">,
+  conclusion: Conclusion | undefined,
+  hasDismissedType = false,
+): StatedOption[] {
+  const { oldIs, dialect, ignoreChanges = [], providerFacts } = settings;
+  // A known tool reads no rules, whatever the option says.
+  const { rulesApplied } = conclusion ?? settings;
   const ignoring = ignoreChanges.map((path) => `--ignore-changes ${shellWord(path)}`).join(" ");
 
   const all: [isSet: unknown, StatedOption][] = [

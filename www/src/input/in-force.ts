@@ -4,5 +4,8 @@ import { settingsOf } from "../engine/inputs.js";
 import { statedOptions } from "../engine/stated-options.js";
 import type { Context } from "../ui/context.js";
 
-export const optionsInForce = ({ host, analysis }: Context): string[] =>
-  statedOptions(settingsOf(host), analysis.result?.hasDismissedType).map(({ name }) => name);
+export function optionsInForce({ host, analysis: { result } }: Context): string[] {
+  return statedOptions(settingsOf(host), result?.pair?.conclusion, result?.hasDismissedType).map(
+    ({ name }) => name,
+  );
+}
