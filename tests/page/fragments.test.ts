@@ -45,5 +45,6 @@ test("a headline that says Incomplete input is followed by the reason", async ()
 test("a saved report keeps its totals and its reasons", async () => {
   await inspector.show(JSON.stringify(review(FORCING)));
   expect((await summary()).join()).toMatch(/Incomplete input.*1 to replace/);
-  expect(await page.locator('[data-code="plan-fragment"]').innerText()).toContain("heading is missing");
+  expect(await page.locator('[data-code="plan-fragment"]').count()).toBe(1);
+  expect(await page.locator(".plan-summary h2 + .note").innerText()).toContain("heading is missing");
 });

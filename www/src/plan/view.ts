@@ -30,9 +30,9 @@ const MAX_EAGER_ROWS = 150;
 export const headline = (summary: PlanSummary): string =>
   summary.quiet?.action ?? `${summary.subject}: ${summary.headline}`;
 
-/** In the answer to a pasted fragment, the note that says that it is incomplete. It belongs to the headline. */
+/** The note that says why a fragment is incomplete belongs to the headline, unless there are several stacks. */
 export const headlineNote = ({ plan, problems }: Result): Problem | undefined =>
-  plan?.summary.quiet && problems.find(({ code }) => code === "plan-fragment");
+  plan?.summary.isFragment && plan.stacks.length <= 1 ? problems.find(({ code }) => code === "plan-fragment") : undefined;
 
 export function planView(plan: PlanController, result: Result & { plan: PlanResult }, warnings: View): View {
   const overview = result.plan;
