@@ -12,6 +12,20 @@ import { planOf, replaced, updated } from "../support/plans.js";
 const { page, inspector } = await sharedInspector();
 
 describe("filters", () => {
+  test("do not claim to count the unchanged resources that Pulumi omits", async () => {
+    await inspector.show(`Previewing update (dev):
+     Type                 Name      Plan
+     pulumi:pulumi:Stack  shop-dev
+ +   ├─ aws:sqs:Queue     jobs      create
+ +   └─ aws:sqs:Queue     mail      create
+
+Resources:
+    + 2 to create
+    7 unchanged
+`);
+    expect(await inspector.filters()).toEqual(["All", "Create 2", "Listed as unchanged 1"]);
+  });
+
   test("have counts, and show unchanged resources only on request", async () => {
     await inspector.show();
     expect(await inspector.filters()).toEqual([

@@ -3,7 +3,8 @@
 import { html } from "lit";
 import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
-import type { DocumentOverview, Filter } from "../report/document-types.js";
+import type { Filter } from "../report/document-types.js";
+import type { PlanResult } from "../report/types.js";
 import { inputValue } from "../ui/fields.js";
 import { number, showIf, type View } from "../ui/text.js";
 import type { PlanController } from "./controller.js";
@@ -32,7 +33,7 @@ const FILTERS = {
 
 const SEARCH = "Search addresses, attributes and values";
 
-export function filterBar(plan: PlanController, overview: DocumentOverview): View {
+export function filterBar(plan: PlanController, overview: PlanResult): View {
   const onKey = (event: KeyboardEvent) => {
     if (!["ArrowDown", "Enter", "Escape"].includes(event.key)) return;
     event.preventDefault();
@@ -49,9 +50,13 @@ export function filterBar(plan: PlanController, overview: DocumentOverview): Vie
 }
 
 /** A radio button for each filter that matches something. "All" has no count, because it also has outputs, which the totals lack. */
-function filtersView(plan: PlanController, { filterCounts, summary }: DocumentOverview): View {
+function filtersView(plan: PlanController, { filterCounts, summary, omitsUnchanged }: PlanResult): View {
   const isAlerted = summary.alerts.some(({ kind }) => kind === "avoidable");
-  const labels = isAlerted ? FILTERS : { ...FILTERS, avoidable: "Avoidable updates" };
+  const labels = {
+    ...FILTERS,
+    ...(!isAlerted && { avoidable: "Avoidable updates" }),
+    ...(omitsUnchanged && { "no-op": "Listed as unchanged" }),
+  };
   const offered = (Object.keys(FILTERS) as Filter[]).filter(
     (filter) => filter in filterCounts || ["changes", plan.filter].includes(filter),
   );
