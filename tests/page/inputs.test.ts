@@ -4,10 +4,11 @@
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { beforeEach, describe, expect, test } from "vitest";
+import { review } from "whyreplace";
 import { readSource } from "../../www/src/engine/source.js";
 import { EXAMPLES } from "../../www/src/examples/examples.js";
 import { Inspector } from "../support/browser/inspector.js";
-import { Site, violations } from "../support/browser/page.js";
+import { recordToasts, Site, violations } from "../support/browser/page.js";
 import { alikePlan, terraformPlan } from "../support/browser/plan.js";
 import { planOf, replaced } from "../support/plans.js";
 
@@ -147,6 +148,14 @@ describe("files", () => {
     await expect.poll(actions).toHaveLength(1);
     await button("Review as separate stacks").click();
     await expect.poll(actions).toHaveLength(2);
+  });
+
+  test("a saved report beside a plan gets a message", async () => {
+    const toasts = await recordToasts(page);
+    await openFiles({ "report.json": JSON.stringify(review(alikePlan(0))), "plan.json": alikePlan(0) });
+
+    await expect.poll(toasts).toEqual([expect.stringMatching(/^report\.json is a saved report/)]);
+    expect(await page.locator(".empty").count()).toBe(1);
   });
 
   test("two plans are named, with the replacement that became a deletion", async () => {

@@ -2,6 +2,7 @@
 
 import type { TextField } from "../editor/types.js";
 import type { Inputs } from "../engine/inputs.js";
+import { savedReportIn } from "../engine/saved-report.js";
 import { editableSource, FIELD_LIMIT, isEmpty, nameOf, type Source, StackFiles } from "../engine/source.js";
 import type { InputKind } from "../engine/worker.js";
 import { SIDES, type Side } from "../report/types.js";
@@ -20,6 +21,7 @@ import {
 import { inputsOfExample, inputsOfSides } from "./pasted-sides.js";
 
 const HTML_REPORT = "This is an HTML page. To read a report from --html, open its file in a browser.";
+const SAVED_REPORT = "is a saved report, which cannot be compared with another file. Open it alone.";
 
 /** The owner of the inputs and their history. */
 interface Target {
@@ -172,6 +174,9 @@ export class Opener {
   }
 
   async #openPair(files: readonly File[]): Promise<void> {
+    const saved = files[(await Promise.all(files.map(savedReportIn))).findIndex(Boolean)];
+    if (saved) return this.context.announcer.toast(`${saved.name} ${SAVED_REPORT}`);
+
     const [old = "", now = ""] = await Promise.all(files.map(editableSource));
     this.#openPlan("");
     this.target.set({ old, new: now });
