@@ -3,6 +3,7 @@
 
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Locator } from "playwright-core";
 import { build } from "vite";
 import { describe, expect, test } from "vitest";
 import type { Summary } from "whyreplace";
@@ -561,6 +562,25 @@ test("a bundler finds the element and its module", async () => {
   await page.goto(`${hosts.site.url}bundled/dist/index.html`);
   expect(await page.locator(".verdict h2").innerText()).toBe(HEADLINE);
 });
+
+test.each([
+  [1280, 0],
+  [1280, 760],
+  [390, 400],
+])("at %i px, the menu of a preview opens at its button at y = %i, inside the screen", (width, top) =>
+  within({ body: `<main style="padding-block: 100vh">${slotted(TOPIC, "readonly")}</main>` }, async (host) => {
+    await host.page.setViewportSize({ width, height: 800 });
+    const opener = host.element().locator("[data-menu=Export] summary");
+    await opener.evaluate((each, top) => scrollBy(0, each.getBoundingClientRect().top - top), top);
+    await opener.click();
+
+    const boxOf = (part: Locator) => part.evaluate((each) => each.getBoundingClientRect().toJSON());
+    const [button, menu] = [await boxOf(opener), await boxOf(host.element().locator(".popup"))];
+    expect(Math.min(menu.left, menu.top, width - menu.right, 800 - menu.bottom)).toBeGreaterThanOrEqual(0);
+    expect(Math.max(menu.top - button.bottom, button.top - menu.bottom)).toBeLessThan(10);
+    expect([menu.left < button.right, menu.right > button.left]).toEqual([true, true]);
+  }),
+);
 
 describe("the manifest", () => {
   interface Named {
