@@ -7,7 +7,7 @@ import type { Locator } from "playwright-core";
 import { build } from "vite";
 import { describe, expect, test } from "vitest";
 import type { Summary } from "whyreplace";
-import { type HostPage, Hosts, slotted } from "../support/browser/host.js";
+import { type Hosted, type HostPage, Hosts, slotted } from "../support/browser/host.js";
 import { Inspector } from "../support/browser/inspector.js";
 import { actionsIn, editorText, fillEditor, violations } from "../support/browser/page.js";
 import { TOTALS, terraformPlan } from "../support/browser/plan.js";
@@ -568,19 +568,47 @@ test.each([
   [1280, 760],
   [390, 400],
 ])("at %i px, the menu of a preview opens at its button at y = %i, inside the screen", (width, top) =>
-  within({ body: `<main style="padding-block: 100vh">${slotted(TOPIC, "readonly")}</main>` }, async (host) => {
-    await host.page.setViewportSize({ width, height: 800 });
-    const opener = host.element().locator("[data-menu=Export] summary");
-    await opener.evaluate((each, top) => scrollBy(0, each.getBoundingClientRect().top - top), top);
-    await opener.click();
+  within(
+    { body: `<main style="padding-block: 100vh">${slotted(TOPIC, "readonly")}</main>` },
+    async (host) => {
+      await host.page.setViewportSize({ width, height: 800 });
+      const opener = host.element().locator("[data-menu=Export] summary");
+      await opener.evaluate((each, top) => scrollBy(0, each.getBoundingClientRect().top - top), top);
+      await opener.click();
 
-    const boxOf = (part: Locator) => part.evaluate((each) => each.getBoundingClientRect().toJSON());
-    const [button, menu] = [await boxOf(opener), await boxOf(host.element().locator(".popup"))];
-    expect(Math.min(menu.left, menu.top, width - menu.right, 800 - menu.bottom)).toBeGreaterThanOrEqual(0);
-    expect(Math.max(menu.top - button.bottom, button.top - menu.bottom)).toBeLessThan(10);
-    expect([menu.left < button.right, menu.right > button.left]).toEqual([true, true]);
-  }),
+      const boxOf = (part: Locator) => part.evaluate((each) => each.getBoundingClientRect().toJSON());
+      const [button, menu] = [await boxOf(opener), await boxOf(host.element().locator(".popup"))];
+      expect(Math.min(menu.left, menu.top, width - menu.right, 800 - menu.bottom)).toBeGreaterThanOrEqual(0);
+      expect(Math.max(menu.top - button.bottom, button.top - menu.bottom)).toBeLessThan(10);
+      expect([menu.left < button.right, menu.right > button.left]).toEqual([true, true]);
+    },
+  ),
 );
+
+describe("why-replace-no-verdict", () => {
+  const script = `window.events = [];
+    for (const name of ["verdict", "no-verdict"]) addEventListener("why-replace-" + name, () => events.push(name));`;
+
+  test.each<[string, (host: Hosted) => Promise<unknown>]>([
+    ["an invalid document", (host) => host.set({ new: "{" })],
+    ["an emptied document", (host) => host.set({ new: "" })],
+    ["a refused property", (host) => host.set({ dialect: "other" })],
+    ["the host's invalid rules", (host) => host.set({ rules: "{" })],
+    ["the reader's invalid document", (host) => fillEditor(host.element().locator("#new-field"), "{")],
+    ["the reader's invalid rules", (host) => fillEditor(host.element().locator("#rules-field"), "{")],
+  ])("fires once for %s, and the next verdict follows", (_, invalidate) =>
+    within({ body: slotted(TOPIC, "compact"), script }, async (host) => {
+      const events = () => host.page.evaluate(() => Reflect.get(window, "events"));
+      await expect.poll(events).toEqual(["verdict"]);
+
+      await invalidate(host);
+      await expect.poll(events).toEqual(["verdict", "no-verdict"]);
+
+      await host.set({ new: { partitions: 7 }, rules: TOPIC.rules, dialect: "json" });
+      await expect.poll(events).toEqual(["verdict", "no-verdict", "verdict"]);
+    }),
+  );
+});
 
 describe("the manifest", () => {
   interface Named {
