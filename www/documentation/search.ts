@@ -17,8 +17,27 @@ input.addEventListener("keydown", async ({ key }) => {
   await showResults();
   list.querySelector("a")?.click();
 });
+input.closest("search")?.addEventListener("keydown", (event) => {
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (step !== undefined) {
+    event.preventDefault();
+    void moveFocus(step);
+  } else if (event.key === "Escape") {
+    input.focus();
+    list.replaceChildren();
+    status.value = "";
+  }
+});
 // After Back, a browser restores the query without an event, and only after `pageshow`.
 addEventListener("pageshow", () => setTimeout(() => input.value && showResults()));
+
+/** Moves between the field and the results, which it opens again after Escape. */
+async function moveFocus(step: number): Promise<void> {
+  if (document.activeElement === input) await showResults();
+
+  const stops: HTMLElement[] = [input, ...list.querySelectorAll("a")];
+  stops[stops.indexOf(document.activeElement as HTMLElement) + step]?.focus();
+}
 
 async function showResults(): Promise<void> {
   search ??= loadSearch();
