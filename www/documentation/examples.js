@@ -26,6 +26,7 @@ function bind(example) {
   if (updateOutputs !== undefined) element.options = { updateOutputs };
   const field = example.querySelector("textarea");
   if (field === null) return;
+  field.placeholder = "Paste a plan, such as the output of terraform plan or pulumi preview --diff";
   // The element has its own Reset button for two documents.
   const reset = Object.assign(document.createElement("button"), { textContent: "Reset", hidden: true });
   const show = () => {
