@@ -37,17 +37,19 @@ interface EnumerationOptions {
   /** Whether there may be more items. */
   isCut?: boolean | undefined;
   conjunction?: "and" | "or";
+  /** How many items a longer list names. */
+  limit?: number;
 }
 
 /** Formats "a, b and c", or "a, b, c and 2 more". A single further item is named. */
 export function enumerate<Element>(
   items: readonly Element[],
   format: (item: Element) => RichText,
-  { isCut = false, conjunction = "and" }: EnumerationOptions = {},
+  { isCut = false, conjunction = "and", limit = MAX_NAMED }: EnumerationOptions = {},
 ): RichText {
-  const isAbbreviated = items.length > MAX_NAMED + 1;
-  const texts = (isAbbreviated ? items.slice(0, MAX_NAMED) : items).map((item) => format(item));
-  if (isAbbreviated) texts.push(rich`${isCut ? "at least " : ""}${items.length - MAX_NAMED} more`);
+  const isAbbreviated = items.length > limit + 1;
+  const texts = (isAbbreviated ? items.slice(0, limit) : items).map((item) => format(item));
+  if (isAbbreviated) texts.push(rich`${isCut ? "at least " : ""}${items.length - limit} more`);
   return joinRich([joinRich(texts.slice(0, -1), ", "), texts.at(-1) ?? []], ` ${conjunction} `);
 }
 

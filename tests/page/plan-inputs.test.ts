@@ -264,6 +264,24 @@ describe("the comparison with the previous plan", () => {
     expect(await inspector.texts(".previous-plan :is(summary, p:not(.note))")).toMatchSnapshot();
   });
 
+  test("names each unconfirmed resource, and folds a long list of those that are no longer planned", async () => {
+    const planned = (name: string, length: number, actions: string[]) =>
+      Array.from({ length }, (_, index) => ({
+        address: `store_db.${name}${index}`,
+        actions,
+        before: "{}",
+        after: "{}",
+      }));
+    await inspector.show(planOf([...planned("missing", 5, REPLACE), ...planned("kept", 11, REPLACE)]));
+    await inspector.show(planOf(planned("kept", 11, ["no-op"])));
+    await shown.after(() => offer.click());
+
+    const named = async (name: string) => (await comparison.innerText()).split(`store_db.${name}`).length - 1;
+    expect([await named("missing"), await named("kept")]).toEqual([5, 0]);
+    await comparison.getByText("No longer planned: 11 changes").click();
+    expect(await named("kept")).toBe(11);
+  });
+
   test("redacts a value that only the previous plan marks as sensitive", async () => {
     const change = updated(
       "store_db.main",

@@ -11,12 +11,12 @@ import { diagnosticMessage } from "#package/view/diagnostics.js";
 import { CARD_KINDS } from "#package/view/document/types.js";
 import { planAlert } from "#package/view/plan/summary/summary.js";
 import { code, rich } from "#package/view/rich-text.js";
-import type { PlanAlert, PlanSummary, RiskView } from "#package/view/types.js";
+import type { PlanAlert, PlanSummary, RichText, RiskView, Truncated } from "#package/view/types.js";
 import type { DocumentOverview } from "../report/document-types.js";
 import type { PlanResult, Problem, Result } from "../report/types.js";
 import { button, region } from "../ui/fields.js";
 import type { View } from "../ui/text.js";
-import { breakableText, message, omitted, paragraph, richText, showIf } from "../ui/text.js";
+import { breakableText, count, message, omitted, paragraph, richText, showIf } from "../ui/text.js";
 import { cardView } from "./card.js";
 import { contentsView } from "./contents.js";
 import type { PlanController } from "./controller.js";
@@ -27,12 +27,17 @@ import { atRiskView, otherRisksView } from "./risks.js";
 /** In a longer document, the browser lays out only the cards and rows near the viewport. */
 const MAX_EAGER_ROWS = 150;
 
+/** A longer list of changes that are no longer planned would push the new plan out of view. */
+const MAX_UNFOLDED = 10;
+
 export const headline = (summary: PlanSummary): string =>
   summary.quiet?.action ?? `${summary.subject}: ${summary.headline}`;
 
 /** The note that says why a fragment is incomplete belongs to the headline, unless there are several stacks. */
 export const headlineNote = ({ plan, problems }: Result): Problem | undefined =>
-  plan?.summary.isFragment && plan.stacks.length <= 1 ? problems.find(({ code }) => code === "plan-fragment") : undefined;
+  plan?.summary.isFragment && plan.stacks.length <= 1
+    ? problems.find(({ code }) => code === "plan-fragment")
+    : undefined;
 
 export function planView(plan: PlanController, result: Result & { plan: PlanResult }, warnings: View): View {
   const overview = result.plan;
@@ -101,7 +106,7 @@ function tablesLink({ loader, context }: PlanController): View {
 
 function previousPlanView(
   plan: PlanController,
-  { summary, lines }: NonNullable<Result["sincePrevious"]>,
+  { summary, lines, gone }: NonNullable<Result["sincePrevious"]>,
 ): View {
   const [old, now] = plan.fileNames();
   const files = old && now && paragraph("", rich`Previous plan: ${code(old)}. New plan: ${code(now)}.`);
@@ -110,9 +115,19 @@ function previousPlanView(
   return html`<details class="previous-plan" open>
     <summary><b>${summary.subject} since the previous plan:</b> ${summary.headline}</summary>
     ${files}
-    ${lines.items.map((line) => paragraph("", line))} ${omitted(lines.omitted, "resource")}
+    ${lines.map((line) => paragraph("", line))} ${goneView(gone)}
     ${summary.alerts.filter(({ kind }) => kind === "obstacle" || kind === "incomplete").map(alertView)}
     ${showIf(!plan.context.host.compact, scope)}
+  </details>`;
+}
+
+function goneView({ items, omitted: more }: Truncated<RichText>): View {
+  if (items.length <= MAX_UNFOLDED)
+    return items.map((line) => paragraph("", rich`No longer planned: ${line}`));
+
+  return html`<details>
+    <summary>No longer planned: ${count(items.length + more, "change")}</summary>
+    ${items.map((line) => paragraph("", line))} ${omitted(more, "resource")}
   </details>`;
 }
 

@@ -14,11 +14,11 @@ import { groupBy, truncate } from "../../../text/collections.js";
 import { pluralize } from "../../../text/strings.js";
 import { diagnosticRows } from "../../diagnostics.js";
 import { limitOf } from "../../limits.js";
-import { code, fromMarkup, joinRich, rich } from "../../rich-text.js";
+import { code, enumerate, fromMarkup, joinRich, rich } from "../../rich-text.js";
 import type { PlanAlert, PlanSummary, PlanView, RichText, ViewOptions } from "../../types.js";
 import { outlineOf } from "../outline/outline.js";
 import { sectionRows } from "../outline/stack-rows.js";
-import { actionLabel, displayName, nameList } from "../resource/labels.js";
+import { actionLabel, displayName } from "../resource/labels.js";
 import { hasDataRisk, riskView } from "./risk-view.js";
 import { risksOf } from "./risks.js";
 import { dataLossCounts, planAlert, riskAlerts, riskRemarks } from "./summary.js";
@@ -63,6 +63,10 @@ const categoriesOf = (plans: ComparedPlans): TitledResources[] => [
   ["Other new changes", plans.newChanges.filter((resource) => !isLost(resource))],
 ];
 
+/** For resources that no row shows, or identifies as new. It names as many as a list would. */
+export const allNames = (resources: readonly Resource[], options: ViewOptions = {}): RichText =>
+  enumerate(resources, (each) => code(displayName(each)), { limit: limitOf("listed", options) });
+
 export function comparisonSummary(plans: ComparedPlans, options: ViewOptions = {}): PlanSummary {
   const { obstacle } = plans;
   const isComparable = areComparable(plans);
@@ -76,14 +80,14 @@ export function comparisonSummary(plans: ComparedPlans, options: ViewOptions = {
     totals: actionTotals(changes),
     dataLoss: dataLossCounts(changes),
     alerts: [
-      ...(obstacle === null ? [] : [obstacleAlert(obstacle, unconfirmed)]),
+      ...(obstacle === null ? [] : [obstacleAlert(obstacle, unconfirmed, options)]),
       ...riskAlerts(
         changes,
         risks,
         obstacle === null && unconfirmed.length === 0 && !mayOmitDeletions(plans),
         options,
       ),
-      ...(obstacle === "applied" ? [] : unconfirmedAlerts(unconfirmed)),
+      ...(obstacle === "applied" ? [] : unconfirmedAlerts(unconfirmed, options)),
     ],
     remarks: riskRemarks(risks, options),
     isFragment: false,
@@ -91,9 +95,9 @@ export function comparisonSummary(plans: ComparedPlans, options: ViewOptions = {
 }
 
 /** After an apply, this names the resources that may be gone. */
-function obstacleAlert(obstacle: Obstacle, unconfirmed: readonly Loss[]): PlanAlert {
+function obstacleAlert(obstacle: Obstacle, unconfirmed: readonly Loss[], options: ViewOptions): PlanAlert {
   const named = obstacle === "applied" ? unconfirmed.flatMap(({ old }) => old ?? []) : [];
-  const details = named.length > 0 ? [nameList(named)] : [];
+  const details = named.length > 0 ? [allNames(named, options)] : [];
   return { ...planAlert("obstacle", "danger", fromMarkup(OBSTACLE_TEXT[obstacle])), details };
 }
 
@@ -128,13 +132,16 @@ function unconfirmedReason({ new: now }: Loss): keyof typeof UNCONFIRMED_TEXT {
   return action === "read" ? "read" : "applied";
 }
 
-function unconfirmedAlerts(losses: readonly Loss[]): PlanAlert[] {
+function unconfirmedAlerts(losses: readonly Loss[], options: ViewOptions): PlanAlert[] {
   if (losses.length === 0) return [];
 
   const groups = groupBy(losses, unconfirmedReason);
   const details = [...groups].map(
     ([reason, group]) =>
-      rich`${nameList(group.flatMap(({ old }) => old ?? []))}: ${UNCONFIRMED_TEXT[reason]}`,
+      rich`${allNames(
+        group.flatMap(({ old }) => old ?? []),
+        options,
+      )}: ${UNCONFIRMED_TEXT[reason]}`,
   );
   const text = rich`The new plan does not confirm that ${pluralize(losses.length, "resource")} will be kept.`;
   return [{ ...planAlert("incomplete", "warning", text), details }];
@@ -156,7 +163,7 @@ export function comparedPlansView(plans: ComparedPlans, { verbose, gated }: View
     causes: "",
     isSmall: false,
     isIncomplete: plans.obstacle === "incomplete" || plans.obstacle === "refused",
-    summary: comparisonSummary(plans, { gated }),
+    summary: comparisonSummary(plans, { gated, verbose }),
     risk: {
       ...risk,
       headline: [],
