@@ -5,6 +5,9 @@ import { parseJson } from "#package/view/values/json-format.js";
 /** For `keyed(name)`, returns `keyed`. */
 export const keywordName = (keyword: string): string => keyword.replace(/\(.*/s, "").trim();
 
+export const keywordsNamed = (keywords: readonly string[], names: readonly string[]): string[] =>
+  keywords.filter((keyword) => names.includes(keywordName(keyword)));
+
 /** Looks up a rule keyword, ignoring its arguments. */
 export const describeKeyword = (keyword: string): WordDescription | undefined =>
   CATALOGUE.find(({ name }) => name === keywordName(keyword));

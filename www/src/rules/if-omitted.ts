@@ -8,7 +8,7 @@
 import { html } from "lit";
 import { live } from "lit/directives/live.js";
 import { withNamedCharacters } from "#package/text/strings.js";
-import { keywordName } from "../engine/keywords.js";
+import { keywordsNamed } from "../engine/keywords.js";
 import type { KeywordEdit, RuleEdit } from "../engine/rule-edits.js";
 import { inputValue } from "../ui/fields.js";
 import { classNames, showIf, type View } from "../ui/text.js";
@@ -29,9 +29,6 @@ export const IF_OMITTED_NAMES = ["computed", "optional", "default"];
 
 const ALWAYS_CONDITION = "Only if no region, plan or server has another default.";
 
-const ownKeywords = (rules: RuleEditor, path: string): string[] =>
-  rules.keywordsAt(path).filter((keyword) => IF_OMITTED_NAMES.includes(keywordName(keyword)));
-
 /** The value of "Always", if the keywords are those that it writes. */
 function constantIn(keywords: readonly string[]): string | undefined {
   const value = keywords.find((keyword) => keyword.startsWith("default("))?.slice("default(".length, -1);
@@ -39,7 +36,7 @@ function constantIn(keywords: readonly string[]): string | undefined {
 }
 
 export const constantAt = (rules: RuleEditor, path: string): string | undefined =>
-  constantIn(ownKeywords(rules, path));
+  constantIn(keywordsNamed(rules.keywordsAt(path), IF_OMITTED_NAMES));
 
 /** The choice that some keywords stand for. Any others are shown as they are written. */
 function choiceOf(keywords: readonly string[]): string {
@@ -52,7 +49,9 @@ function choiceOf(keywords: readonly string[]): string {
 /** Beside the other menu it has no label, so it asks until it is answered. */
 export function ifOmittedSelect(rules: RuleEditor, key: OmittableKey, isInColumn: boolean): View {
   const path = answerPath(key);
-  const current = choiceOf(ownKeywords(rules, path)) || (key.withoutComputed ? "computed" : "");
+  const current =
+    choiceOf(keywordsNamed(rules.keywordsAt(path), IF_OMITTED_NAMES)) ||
+    (key.withoutComputed ? "computed" : "");
   // A secret that the user has revealed must not enter the rules.
   const constant =
     constantAt(rules, path) ?? (rules.context.table.revealed.length > 0 ? undefined : key.oldValue);
