@@ -7,7 +7,7 @@ import { compare } from "whyreplace";
 import type { Diff } from "whyreplace/diff";
 import { facts } from "whyreplace/provider-facts";
 import { withInference } from "#package/facts/fitting-types.js";
-import { type ExportKind, exportOf, forecastFor } from "../../../www/src/engine/exports.js";
+import { type ExportKind, exportOf } from "../../../www/src/engine/exports.js";
 import { DEFAULT_INPUTS, type Inputs, pairOptions, settingsOf } from "../../../www/src/engine/inputs.js";
 import { Session } from "../../../www/src/engine/session.js";
 import { NO_SELECTION } from "../../../www/src/report/types.js";
@@ -34,7 +34,7 @@ function page(old: Props, now: Props, rules: object, choices: Choices = {}) {
   const settings = { ...settingsOf(inputs), reveal: [], facts: { tables: {}, schemas: "" } };
   const session = new Session(compare(old, now, pairOptions(settings)), settings);
   const action = session.presenter.result(NO_SELECTION).pair?.outcomes.at(-1)?.action;
-  return { session, action, exported: (kind: ExportKind) => exportOf(session, kind, true) };
+  return { action, exported: (kind: ExportKind) => exportOf(session, kind, true) };
 }
 
 function moduleOf({ text }: { text: string }): Promise<Decider> {
@@ -241,11 +241,11 @@ describe("with seeded answers and options", () => {
       trials.map(({ old, now, code }) => ({ source: code.text, pairs: [{ old, now }] })),
     );
 
-    for (const [index, { action, code, session }] of trials.entries()) {
+    for (const [index, { action, code }] of trials.entries()) {
       const { changes, replaces = [], isRefused = false } = answers[index]?.diffs[0] ?? {};
       const given = replaces.length > 0 ? "replace" : ["no-op", "update"][Number(changes)];
       const label = `seed ${seeds[index]}`;
-      expect(isRefused, label).toBe(forecastFor(session, "typescript", true)?.isExistingRefused);
+      expect(isRefused, label).toBe(code.forecast?.isExistingRefused);
       if (!isRefused && code.lacks === undefined) expect(given, label).toBe(action);
     }
   });

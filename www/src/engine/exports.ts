@@ -4,7 +4,7 @@ import type { Comparison } from "whyreplace";
 import { mergeRules, RuleError, toPython, toRules, toTypeScript } from "whyreplace";
 import { topLevelKeysOf } from "#package/bridge/source.js";
 import { keyedElementsOf } from "#package/codegen/elements.js";
-import { type Forecast, forecastOf } from "#package/codegen/forecast.js";
+import { forecastOf } from "#package/codegen/forecast.js";
 import { materialOf } from "#package/codegen/material.js";
 import { packageExport, untriedSource } from "#package/codegen/package/export.js";
 import { planFor } from "#package/codegen/plan.js";
@@ -58,22 +58,11 @@ export function exportOf(
     if (openLists.size > 0) return { ...exportedText(""), openLists };
 
     const lacks = lacksOf(session, kind === "package" ? kind : "provider");
-    const source = kind === "package" ? packageCode(session, rules) : providerCode(session, kind, rules);
+    const source = kind === "package" ? packageCode(session, rules) : providerCode(report, kind, rules);
     return { ...source, summary: [ONLY_RULES], lacks };
   } catch (error) {
     throw error instanceof RuleError ? new DisplayError(error.message) : error;
   }
-}
-
-/** Predicts the results of the exported code for two documents. */
-export function forecastFor(
-  session: Session,
-  kind: ExportKind,
-  withSuggestions: boolean,
-): Forecast | undefined {
-  const report = session.redacted;
-  if (isPlan(report) || report.format === "refused") return undefined;
-  return forecastOf(languageOf(kind), exportedRules(session, withSuggestions), report);
 }
 
 const languageOf = (kind: ExportKind) => (kind === "python" ? PYTHON : TYPESCRIPT);
@@ -113,10 +102,12 @@ function packageCode({ redacted: report, presenter }: Session, rules: string): E
   return { ...exportedText(source), run };
 }
 
-function providerCode({ redacted: report }: Session, kind: ExportKind, rules: string): ExportedText {
-  const generate = kind === "python" ? toPython : toTypeScript;
-  const source = exportedText(generate(rules, isPlan(report) ? undefined : report), CODE_PREVIEW_LENGTH);
-  return { ...source, parts: sourceParts(languageOf(kind), source.text) };
+function providerCode(report: Report, kind: ExportKind, rules: string): ExportedText {
+  const [generate, language] = [kind === "python" ? toPython : toTypeScript, languageOf(kind)];
+  const comparison = isPlan(report) ? undefined : report;
+  const source = exportedText(generate(rules, comparison), CODE_PREVIEW_LENGTH);
+  const forecast = comparison && forecastOf(language, rules, comparison);
+  return { ...source, parts: sourceParts(language, source.text), forecast };
 }
 
 /** No option applies to a plan. */
