@@ -70,7 +70,7 @@ test("it says that the code lacks an inferred type", async () => {
   const old = { function_name: "a", role: "r", handler: "h", memory_size: 512, runtime: "python3.12" };
   await shown.set({ infersType: true });
   await compare(old, { ...old, function_name: "b" });
-  await page.getByText("Inferred from the keys").waitFor();
+  await page.getByText("Looks like").waitFor();
 
   await shown.openExport("package");
   expect(await page.locator("[data-result=unlike]").innerText()).toContain("Select Dismiss");
