@@ -165,7 +165,7 @@ codes! {
     WordForElements "word-for-elements" Warning;
     /// `delete-first` on a property that never replaces the resource.
     UniqueInVain "unique-in-vain" Warning;
-    /// A rule that forces replacement has a path in another notation, such as `$.name`, `/name` or `**.name`.
+    /// A path in another notation: `**.name` or `$..name` without `secret`, or `$.name` or `/name` in a rule that forces replacement.
     PathNotation "path-notation" Warning;
     /// `semver` before `version-prefix`, which then has no effect.
     WordOrder "word-order" Warning;
