@@ -5,6 +5,7 @@ use crate::read::tools::common::rule_builder::{RuleFileReader, map_member};
 use json_diff::diagnostic::Code;
 use json_diff::json::{Document, Member, NodeId, NodeKind};
 use json_diff::path::{Path, PathSyntax};
+use std::collections::BTreeSet;
 
 /// The maximum type nesting depth.
 const MAX_DEPTH: u32 = 50;
@@ -17,20 +18,28 @@ const MAX_PROPERTIES: u32 = 20_000;
 struct SchemaMark {
     /// The flag's key.
     name: &'static str,
-    /// The section with those properties.
-    section: &'static str,
+    /// The sections of a resource in which it counts.
+    sections: &'static [&'static str],
     word: &'static str,
 }
 
-/// Upstream, `willReplaceOnChanges` only documents the provider's behavior.
+const INPUTS: &str = "inputProperties";
+const OUTPUTS: &str = "properties";
+
+/// Upstream, `willReplaceOnChanges` only documents the provider's behavior. It counts only for inputs, because an output
+/// can share an input's type.
 const MARKS: [SchemaMark; 3] = [
-    SchemaMark { name: "replaceOnChanges", section: "properties", word: "immutable(\"replaceOnChanges\")" },
+    SchemaMark {
+        name: "replaceOnChanges",
+        sections: &[OUTPUTS, INPUTS],
+        word: "immutable(\"replaceOnChanges\")",
+    },
     SchemaMark {
         name: "willReplaceOnChanges",
-        section: "inputProperties",
+        sections: &[INPUTS],
         word: "immutable(\"willReplaceOnChanges\")",
     },
-    SchemaMark { name: "secret", section: "inputProperties", word: "secret" },
+    SchemaMark { name: "secret", sections: &[INPUTS, OUTPUTS], word: "secret" },
 ];
 
 /// Adds a rule for each resource property that has one of the `MARKS`.
@@ -40,37 +49,58 @@ pub fn read(reader: &mut RuleFileReader) {
         return reader.report(Code::RuleFileKey, "the schema has no resources".to_owned());
     };
 
-    let types = map_member(document, document.root(), "types");
+    let mut missing_types = BTreeSet::new();
     for member in document.members(resources) {
         let r#type = document.text(member.key);
         report_unneeded_rules(reader, &r#type, member.value);
+        add_marks(reader, &r#type, member.value, &mut missing_types);
+    }
 
-        let mut is_truncated = false;
-        for mark in MARKS {
-            let Some(properties) = map_member(document, member.value, mark.section) else { continue };
+    for name in missing_types {
+        let message =
+            format!("skipping the properties of the type `{name}`, which the schema does not define");
+        reader.report(Code::RuleFilePart, message);
+    }
+}
+
+/// Adds the rules of one resource.
+fn add_marks(
+    reader: &mut RuleFileReader,
+    r#type: &str,
+    resource: NodeId,
+    missing_types: &mut BTreeSet<String>,
+) {
+    let document = reader.document;
+    let types = map_member(document, document.root(), "types");
+
+    let mut is_truncated = false;
+    for mark in MARKS {
+        for section in mark.sections.iter().filter_map(|name| map_member(document, resource, name)) {
             let mut tree = Schema {
                 document,
                 types,
                 mark,
                 open: Vec::new(),
+                missing_types,
                 budget: MAX_PROPERTIES,
                 is_truncated: false,
             };
-            let properties = tree.properties(properties, MAX_DEPTH);
+            let properties = tree.properties(section, MAX_DEPTH);
             is_truncated |= tree.is_truncated;
+
             for path in replace_on_changes(&properties) {
                 if Path::parse(&path, PathSyntax::Own).is_ok() {
-                    reader.rules.add(&r#type, &path, mark.word.to_owned());
+                    reader.rules.add(r#type, &path, mark.word.to_owned());
                 } else {
                     reader.report(Code::PathSyntax, format!("invalid path `{path}` in `{type}`"));
                 }
             }
         }
+    }
 
-        if is_truncated {
-            let message = format!("skipping recursive or deeply nested types in `{type}`");
-            reader.report(Code::RuleFilePart, message);
-        }
+    if is_truncated {
+        let message = format!("skipping recursive or deeply nested types in `{type}`");
+        reader.report(Code::RuleFilePart, message);
     }
 }
 
@@ -79,7 +109,7 @@ const FILLED_BY_SDK: [&str; 2] = ["const", "default"];
 
 fn report_unneeded_rules(reader: &mut RuleFileReader, r#type: &str, resource: NodeId) {
     let document = reader.document;
-    let Some(inputs) = map_member(document, resource, "inputProperties") else { return };
+    let Some(inputs) = map_member(document, resource, INPUTS) else { return };
     for name in FILLED_BY_SDK {
         let has_field = |member: &Member| document.member(member.value, name).is_some();
         let count = document.members(inputs).filter(has_field).count();
@@ -100,6 +130,8 @@ struct Schema<'d> {
     mark: SchemaMark,
     /// The types being visited.
     open: Vec<String>,
+    /// The names that references have, but `types` lacks.
+    missing_types: &'d mut BTreeSet<String>,
     /// The remaining property budget.
     budget: u32,
     is_truncated: bool,
@@ -140,7 +172,7 @@ impl Schema<'_> {
         let Some(name) = reference.as_deref().and_then(|reference| reference.strip_prefix("#/types/")) else {
             return SchemaType::Scalar;
         };
-        self.named_type(name, depth)
+        self.named_type(&percent_decoded(name), depth)
     }
 
     fn named_type(&mut self, name: &str, depth: u32) -> SchemaType {
@@ -149,9 +181,12 @@ impl Schema<'_> {
             return SchemaType::Scalar;
         }
 
-        let definition = self.types.and_then(|types| map_member(self.document, types, name));
-        let Some(properties) = definition.and_then(|node| map_member(self.document, node, "properties"))
-        else {
+        let Some(definition) = self.types.and_then(|types| map_member(self.document, types, name)) else {
+            self.missing_types.insert(name.to_owned());
+            return SchemaType::Scalar;
+        };
+        // An enum has no properties.
+        let Some(properties) = map_member(self.document, definition, "properties") else {
             return SchemaType::Scalar;
         };
 
@@ -160,4 +195,18 @@ impl Schema<'_> {
         self.open.pop();
         SchemaType::Object(properties)
     }
+}
+
+/// A reference is a URL, so it spells the type `acme:db/Disk:Disk` as `acme:db%2FDisk:Disk`. The names of types are ASCII.
+fn percent_decoded(name: &str) -> String {
+    let mut parts = name.split('%');
+    let mut decoded = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let escape =
+            part.split_at_checked(2).and_then(|(hex, rest)| Some((u8::from_str_radix(hex, 16).ok()?, rest)));
+        let (byte, rest) = escape.unwrap_or((b'%', part));
+        decoded.push(char::from(byte));
+        decoded.push_str(rest);
+    }
+    decoded
 }
