@@ -221,6 +221,73 @@ fn terraform_schema() {
     }
 }
 
+/// The rules of a schema's resource `r`, and the messages.
+fn pulumi_rules(resource: &Value, types: &Value) -> (Value, Vec<String>) {
+    let schema = json!({"name": "acme", "resources": {"r": resource, "s": resource}, "types": types});
+    let RulesRead { rules, diagnostics } = read_rules(vec![schema.to_string().into_bytes()], None);
+    let said = diagnostics.iter().map(|diagnostic| format!("{}: {}", diagnostic.code, diagnostic.message));
+    (serde_json::from_str::<Value>(&rules).unwrap()["r"].take(), said.collect())
+}
+
+#[test]
+fn a_pulumi_reference_may_be_escaped() {
+    let types = json!({"acme:db/Disk:Disk": {"properties": {"key": {"secret": true}}}});
+    for name in ["acme:db/Disk:Disk", "acme:db%2FDisk:Disk", "acme%3Adb%2fDisk%3ADisk"] {
+        let resource = json!({"inputProperties": {"disk": {"$ref": format!("#/types/{name}")}}});
+        assert_eq!(pulumi_rules(&resource, &types), (json!({"disk.key": "secret"}), vec![]), "{name}");
+    }
+}
+
+#[test]
+fn only_a_local_type_that_the_schema_lacks_is_reported_and_only_once() {
+    let properties = json!({
+        "gone": {"$ref": "#/types/acme:db%2FGone:Gone%é%"},
+        "tier": {"$ref": "#/types/acme:db:Tier"},
+        "any": {"$ref": "pulumi.json#/Any"},
+        "foreign": {"$ref": "/aws/v7.0.0/schema.json#/types/aws:ec2%2FTag:Tag"},
+        "resource": {"$ref": "#/resources/s"},
+    });
+    let types = json!({"acme:db:Tier": {"type": "string", "enum": [{"value": "small"}]}});
+    let (_, said) = pulumi_rules(&json!({"inputProperties": properties, "properties": properties}), &types);
+    assert_eq!(
+        said,
+        [
+            "rule-file-part: skipping the properties of the type `acme:db/Gone:Gone%é%`, which the schema does not define"
+        ]
+    );
+}
+
+#[test]
+fn only_will_replace_on_changes_is_limited_to_inputs() {
+    let marked =
+        json!({"a": {"replaceOnChanges": true}, "b": {"secret": true}, "c": {"willReplaceOnChanges": true}});
+    let mut expected = json!({"a": "immutable(\"replaceOnChanges\")", "b": "secret"});
+    assert_eq!(pulumi_rules(&json!({"properties": marked}), &json!({})).0, expected);
+
+    expected["c"] = json!("immutable(\"willReplaceOnChanges\")");
+    assert_eq!(pulumi_rules(&json!({"inputProperties": marked}), &json!({})).0, expected);
+}
+
+#[test]
+fn rules_without_a_type_are_no_file_of_another_tool() {
+    let is_detected = |file: &Value| {
+        let read = read_rules(vec![file.to_string().into_bytes()], None);
+        read.diagnostics.iter().all(|diagnostic| diagnostic.code != "rule-file-unknown")
+    };
+    for (file, expected) in [
+        (json!({"name": "immutable", "resources": "mutable"}), false),
+        (json!({"name": "immutable", "resources": {"limits": "mutable"}}), false),
+        (json!({"resources": ["set", "mutable"]}), false),
+        (json!({"provider_schemas": "immutable"}), false),
+        (json!({"name": "acme", "resources": {}}), true),
+        (json!({"resources": {"jobs": null}}), true),
+        (json!({"resources": null}), true),
+        (json!({"provider_schemas": {}}), true),
+    ] {
+        assert_eq!(is_detected(&file), expected, "{file}");
+    }
+}
+
 #[test]
 fn invalid_rule_files() {
     for (text, code) in [

@@ -7,7 +7,8 @@ use crate::read::parsing;
 use crate::read::tools::common::rule_builder::{RuleFileReader, RuleSetBuilder};
 use crate::read::tools::{databricks, pulumi, terraform};
 use json_diff::diagnostic::{Code, Problem};
-use json_diff::json::{Document, Limits, ParseFailure, Source};
+use json_diff::json::{Document, Limits, NodeKind, ParseFailure, Source};
+use resource_diff::syntax::cursor::Cursor;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RuleFileFormat {
@@ -78,14 +79,26 @@ fn add_rules(
 
 /// Detects the format by shape.
 fn detect_format(document: &Document) -> Option<RuleFileFormat> {
-    let has = |name| document.member(document.root(), name).is_some();
-    if has("provider_schemas") {
+    let root = Cursor::root(document);
+    let has_section = |name| root.has(name) && root.get(name).is_none_or(is_section);
+
+    if has_section("provider_schemas") {
         Some(RuleFileFormat::TerraformSchema)
-    } else if has("resources") && (has("name") || has("provider")) {
+    } else if has_section("resources") && (root.has("name") || root.has("provider")) {
         Some(RuleFileFormat::PulumiSchema)
-    } else if has("resources") || databricks::rule_file::CATEGORIES.iter().any(|(name, _)| has(name)) {
+    } else if has_section("resources")
+        || databricks::rule_file::CATEGORIES.iter().any(|(name, _)| root.has(name))
+    {
         Some(RuleFileFormat::Databricks)
     } else {
         None
     }
+}
+
+/// Whether a value maps names to objects, or is empty. The user's own rules have keywords there, as in
+/// `"resources": "mutable"` or `"resources": {"limits": "mutable"}`.
+fn is_section(value: Cursor) -> bool {
+    let has_object = value.members().any(|(_, member)| member.is_map());
+    let is_empty = value.is_map() && value.members().all(|(_, member)| member.kind() == NodeKind::Null);
+    has_object || is_empty
 }
