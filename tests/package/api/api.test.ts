@@ -542,8 +542,16 @@ describe("reports", () => {
       expect(report.diagnostics[0]).toMatchObject({ severity: "error", document: "old" });
     }
     for (const name of ["verdict", "conclusion"] as const)
-      expect(() => refused[name]).toThrow("see the diagnostics");
+      expect(() => refused[name]).toThrow(`old: ${refused.diagnostics[0]?.message}`);
     expect([refused.detail(0), refused.keys("unchanged").total]).toEqual([null, 0]);
+  });
+
+  test("under rules without a type throw the error with its remedy", () => {
+    const refused = whyreplace.compare({ a: 1 }, { a: 2 }, { rules: '{"a": "immutable"}' });
+    expect(() => refused.verdict).toThrowErrorMatchingInlineSnapshot(`
+      [Error: no verdict: rules: expected an object of property paths for this resource type
+      Put rules for all resource types under "*": {"*": {"path": "keyword"}}.]
+    `);
   });
 
   test("of two stack exports are plans", () => {
@@ -612,13 +620,13 @@ describe("reports", () => {
     expect(names("null")).toEqual([]);
     expect(whyreplace.compare(null, now).changedProperties).toEqual([]);
     expect(whyreplace.compare(before, before).changedProperties).toEqual([]);
-    expect(() => whyreplace.compare("{", after).changedProperties).toThrow("see the diagnostics");
+    expect(() => whyreplace.compare("{", after).changedProperties).toThrow("no verdict: old: ");
     const misspelt = whyreplace.compare(
       { a: 1, b: 1 },
       { a: 2, b: 1 },
       { rules: { "*": { a: "imutable" } } },
     );
-    expect(() => misspelt.changedProperties).toThrow("see the diagnostics");
+    expect(() => misspelt.changedProperties).toThrow("imutable");
   });
 
   test("list changed properties against the remote state if it is given", () => {
