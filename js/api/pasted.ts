@@ -11,12 +11,23 @@ import { encoderState } from "../bridge/encoder-state.js";
 import { Handle } from "../bridge/handle.js";
 import { buffer, call, optionBuffers } from "../bridge/module.js";
 import { checkedOptions } from "../bridge/options.js";
+import type { BothSides } from "../bridge/sides.js";
+import type { Format } from "../generated/types.js";
 import { comparisonOf, withObjects } from "../lazy/reports.js";
 import type { Options } from "../model/options.js";
 import type { Comparison } from "../model/report.js";
 
 /** Whether one input shows both sides in part, as a line diff does. */
 export const isDiff = (text: EncodedDocument): boolean => call((module) => module.isDiff(buffer(text)));
+
+/**
+ * Decides whether one input holds both sides of a resource, or a diff of them. `format` is what the input has as
+ * a plan.
+ */
+export function sidesIn(input: EncodedDocument, format: Format): BothSides | "diff" | null {
+  const sides = call((module) => module.sidesIn(buffer(input), format) as BothSides | null);
+  return sides ?? (format === "refused" && isDiff(input) ? "diff" : null);
+}
 
 /**
  * Whether the inputs are documents to compare, even if some of their lines resemble the rows of a plan. Streams

@@ -1,5 +1,3 @@
-import { buffer, call } from "./module.js";
-
 export interface BothSides {
   old: string;
   new: string;
@@ -9,7 +7,3 @@ export interface BothSides {
   /** Whether the input has other text, which may hold a further change or an error. */
   isExcerpt: boolean;
 }
-
-/** Returns the two documents in a custom resource event, or under `before` and `after`, `olds` and `news`, or `old` and `new`. */
-export const splitSides = (input: string | Uint8Array): BothSides | null =>
-  call((module) => module.splitSides(buffer(input)) as BothSides | null);

@@ -24,6 +24,6 @@ pub mod rule_sets;
 mod typescript;
 
 pub use crate::read::dispatch::{are_yaml_documents, are_yaml_documents_to_show};
-pub use crate::read::sides::{BothSides, split_sides};
+pub use crate::read::sides::{BothSides, sides_in};
 pub use comparison::Comparison;
 pub use read::{compare, detect, is_diff, review};

@@ -10,6 +10,7 @@ use crate::providers::kubernetes::{helm, is_manifest, pair_streams};
 use crate::read::dispatch::{self, ReadOptions};
 use crate::read::excerpt::{self, ExcerptPair};
 use crate::read::objects::{StreamPart, stream_objects};
+use crate::read::sides::refuse_sides;
 use crate::read::yaml_types::{with_manifest_types, with_tool_types};
 use crate::read::{TemplateContext, hcl, parsing, stack};
 use crate::resource::{Documents, limits};
@@ -211,7 +212,8 @@ impl Comparison {
         rules: Option<&[u8]>,
         options: &Options,
     ) -> Comparison {
-        let read = |(name, bytes)| (name, dispatch::read_stack(bytes, read_options(options)));
+        let read =
+            |(name, bytes)| (name, dispatch::read_stack(bytes, read_options(options)).and_then(refuse_sides));
         Comparison::of_stacks(inputs.into_iter().map(read).collect(), rules, options)
     }
 

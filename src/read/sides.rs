@@ -1,4 +1,10 @@
-//! Splits a document that holds both sides of a change.
+//! Decides whether one input holds both sides of a change, and splits it.
+//!
+//! ```text
+//! {"old": {…}, "new": {…}}                     two documents
+//! {"type": "queue", "old": {…}, "new": {…}}    a plan
+//! [{"old": {…}, "new": {…}}]                   a plan
+//! ```
 
 use super::dispatch;
 use super::labeled::labeled_sides;
@@ -6,8 +12,10 @@ use super::parsing;
 use super::tools::custom::printed_diff;
 use super::tools::pulumi::urn;
 use super::tools::terraform::lone_change::is_change;
+use crate::model::Plan;
 use crate::schema::{Confidence, Format};
-use json_diff::json::Limits;
+use json_diff::diagnostic::{Code, Problem};
+use json_diff::json::{Document, Limits, ParseFailure};
 use resource_diff::syntax::cursor::Cursor;
 use serde::Serialize;
 
@@ -40,11 +48,61 @@ pub struct BothSides {
     pub is_excerpt: bool,
 }
 
+/// Returns both sides of one resource, if an input holds them instead of a plan. `format` is what the input has as a plan.
+pub fn sides_in(input: Vec<u8>, format: Format) -> Option<BothSides> {
+    match format {
+        Format::Refused | Format::DiffLog => split_sides(input),
+        Format::Pairs => unnamed_entry(input),
+        // An item such as `- severity = critical` only resembles the row of a plan.
+        _ if dispatch::are_yaml_documents_to_show(vec![input.clone()]) => split_sides(input),
+        _ => None,
+    }
+}
+
+/// Passes on one of several plans.
+///
+/// # Errors
+/// Alone, its input would be two documents, whose verdict can differ from the plan's action.
+pub fn refuse_sides(plan: Plan) -> Result<Plan, ParseFailure> {
+    let input = plan.source.original().unwrap_or(&plan.source).text();
+    if plan.changes.len() > 1 || sides_in(input.into(), plan.format).is_none() {
+        return Ok(plan);
+    }
+
+    let problem = Problem::new(Code::PlanUnknown, "expected a plan, but found two documents", None)
+        .with_note("Pass it alone to the CLI or the page. As a plan, write it as a JSON list: [{\"old\": …, \"new\": …}].");
+    Err(ParseFailure::new(plan.source, problem))
+}
+
+/// The sides of an object with only `old` and `new`. An entry with further keys stays a plan, which keeps its name, the rules
+/// of its type and any warning of data loss.
+fn unnamed_entry(input: Vec<u8>) -> Option<BothSides> {
+    // A list stays a plan, and may be too long to parse again.
+    if input.trim_ascii_start().starts_with(b"[") {
+        return None;
+    }
+
+    let document = whole_document(input)?;
+    let root = Cursor::root(&document);
+    if root.members().len() != ENTRY_KEYS.len() || !ENTRY_KEYS.iter().all(|key| root.has(key)) {
+        return None;
+    }
+
+    let [old, new] = ENTRY_KEYS.map(|key| root.get(key).map_or("null", Cursor::json).to_owned());
+    Some(BothSides { old, new, r#type: None, has_old_inputs: false, is_excerpt: false })
+}
+
+/// Parses an input, unless the JSON of its members would lose a gap or an ambiguous spelling.
+fn whole_document(input: Vec<u8>) -> Option<Document> {
+    let document = parsing::read(input, Limits::default()).ok()?;
+    (!parsing::has_omissions(&document) && !parsing::is_ambiguous(&document)).then_some(document)
+}
+
 /// Returns the two sides of a custom resource event, of an object with `before` and `after`, `olds` and `news` or `old` and
 /// `new`, of text that labels them `old` and `new`, or of a log with two printed objects.
 ///
 /// Terraform's `change` object is read as a plan instead, because its sides would lose their marks.
-pub fn split_sides(input: Vec<u8>) -> Option<BothSides> {
+fn split_sides(input: Vec<u8>) -> Option<BothSides> {
     let text = std::str::from_utf8(&input).unwrap_or_default();
     let labeled = labeled_sides(text).and_then(|sides| BothSides::written(text, sides));
     let logged = logged_sides(text).and_then(|sides| BothSides::written(text, sides));
@@ -122,9 +180,9 @@ fn is_naming_line(line: &str) -> bool {
 
 /// The sides that are members of one object.
 fn members_of(input: Vec<u8>, is_enclosed: bool) -> Option<BothSides> {
-    let document = parsing::read(input, Limits::default()).ok()?;
+    let document = whole_document(input)?;
     let root = Cursor::root(&document);
-    if is_change(root) || parsing::has_omissions(&document) || parsing::is_ambiguous(&document) {
+    if is_change(root) {
         return None;
     }
     let mut present = SIDE_KEYS.into_iter().filter(|keys| keys.iter().all(|key| root.has(key)));

@@ -1,7 +1,7 @@
 // A log with one printed pair is two documents, for the CLI as for the page.
 
 import { expect, test } from "vitest";
-import { splitSides } from "#package/bridge/sides.js";
+import { sidesIn } from "#package/api/pasted.js";
 import { runCli } from "../support/run-cli.js";
 
 const [OLD, NEW] = ["{'zone': 'None', 'url': 'a.example'}", "{'zone': None}"];
@@ -14,11 +14,11 @@ test.each([
   `news: ${NEW}\nolds: ${OLD}`,
   `before:\n  ${OLD}\nafter:\n  ${NEW}`,
 ])("Python's dictionaries are not read as YAML in %j", (text) => {
-  expect(splitSides(text)).toMatchObject({ old: OLD, new: NEW });
+  expect(sidesIn(text, "refused")).toMatchObject({ old: OLD, new: NEW });
 });
 
 test("a stated type is kept", () => {
-  expect(splitSides(`type: my_queue\nold: ${OLD}\nnew: ${NEW}`)).toEqual({
+  expect(sidesIn(`type: my_queue\nold: ${OLD}\nnew: ${NEW}`, "refused")).toEqual({
     old: OLD,
     new: NEW,
     type: "my_queue",
