@@ -8,7 +8,7 @@ const MAX_ANSWERS = 4096;
 const MAX_SHAPES_LENGTH = 2_000_000;
 
 const emptyCache = () => ({ answers: new WeakMap<LoadedRules, Map<string, Diff>>(), count: 0, length: 0 });
-let cache = emptyCache();
+let cache = /* @__PURE__ */ emptyCache();
 
 /**
  * Returns the result for a document that equals its old version, and holds none of Pulumi's markers. Only the

@@ -1,7 +1,8 @@
 // Follows the remedy in a refusal of `diff`, as the author of the rules would.
 
 import { compare } from "whyreplace";
-import { type DiffOptions, diff } from "whyreplace/diff";
+import type { DiffOptions } from "whyreplace/diff";
+import { diff } from "./diff.js";
 
 type Paths = Record<string, string[]>;
 

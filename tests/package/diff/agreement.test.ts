@@ -3,10 +3,11 @@
 
 import { expect, test } from "vitest";
 import { checkRules, compare } from "whyreplace";
-import { type DiffOptions, diff } from "whyreplace/diff";
+import type { DiffOptions } from "whyreplace/diff";
 import { isPlainData, isPlainObject } from "#package/bridge/encode.js";
 import { REFUSED_RULE_CODES } from "#package/generated/refusals.js";
 import { allCases, normalizerVectors } from "../../support/cases.js";
+import { diff } from "../../support/diff.js";
 import { correctedRules, replacementUnder } from "../../support/mistaken-rules.js";
 import { randomResource } from "../../support/random-resources.js";
 import { scaled } from "../../support/sampling.js";

@@ -3,7 +3,8 @@
 
 import { describe, expect, test } from "vitest";
 import { secret } from "whyreplace";
-import { type DiffOptions, diff, unknown } from "whyreplace/diff";
+import { type DiffOptions, unknown } from "whyreplace/diff";
+import { diff } from "../../support/diff.js";
 
 type Paths = DiffOptions["rules"][string];
 type Options = Partial<Extract<DiffOptions, { oldIs: string }>>;

@@ -2,7 +2,8 @@
 
 import { expect, test } from "vitest";
 import { gate, type PlanEntry, review, reviewStacks, secret, toMarkdown, toText } from "whyreplace";
-import { type DiffOptions, diff } from "whyreplace/diff";
+import type { DiffOptions } from "whyreplace/diff";
+import { diff } from "../../support/diff.js";
 import { randomResource } from "../../support/random-resources.js";
 import { scaled } from "../../support/sampling.js";
 

@@ -2,7 +2,8 @@
 // crates/resource-diff/tests has the engine's refusals.
 
 import { expect, test } from "vitest";
-import { diff, secret } from "whyreplace/diff";
+import { secret } from "whyreplace/diff";
+import { diff } from "../../support/diff.js";
 
 /** No message may quote it. */
 const VALUE = "hunter2";

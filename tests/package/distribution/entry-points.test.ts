@@ -19,6 +19,11 @@ describe("require", () => {
     expect(verdict.replaces).toEqual(["db_name"]);
   });
 
+  test("has diff", () => {
+    const options = { rules: { "*": { name: "immutable" } }, oldIs: "inputs" };
+    expect(require("whyreplace").diff({ name: "a" }, { name: "b" }, options).action).toBe("replace");
+  });
+
   test("has the catalog", () => {
     expect(require("whyreplace/catalogue").CATALOGUE).toEqual(require("whyreplace").catalogue());
   });
