@@ -11,7 +11,7 @@ import { encoderState } from "../bridge/encoder-state.js";
 import { Handle } from "../bridge/handle.js";
 import { buffer, call, optionBuffers } from "../bridge/module.js";
 import { checkedOptions } from "../bridge/options.js";
-import type { BothSides } from "../bridge/sides.js";
+import type { BothSides } from "../generated/boundary.js";
 import type { Format } from "../generated/types.js";
 import { comparisonOf, withObjects } from "../lazy/reports.js";
 import type { Options } from "../model/options.js";
@@ -25,7 +25,7 @@ export const isDiff = (text: EncodedDocument): boolean => call((module) => modul
  * a plan.
  */
 export function sidesIn(input: EncodedDocument, format: Format): BothSides | "diff" | null {
-  const sides = call((module) => module.sidesIn(buffer(input), format) as BothSides | null);
+  const sides = call((module) => module.sidesIn(buffer(input), format));
   return sides ?? (format === "refused" && isDiff(input) ? "diff" : null);
 }
 

@@ -4,13 +4,13 @@
 // allocator's own count. The sum is what they keep together, however they share their input, rules and facts. Over the budget, the oldest
 // are freed, and made again from their input if they are read.
 
+import type { PairReportRow, PlanRow } from "../generated/boundary.js";
 import type { FindingDetail, UnlistedKeys, UnlistedKind } from "../generated/types.js";
 import type { ComparisonHandle } from "../wasm/whyreplace.js";
 import { checkedInteger } from "./arguments.js";
 import type { OptionDocuments } from "./documents.js";
 import { allocatedBytes, optionBuffers, runtime } from "./module.js";
 import { checkUnlistedKind } from "./options.js";
-import type { PairReportRow, PlanRow } from "./rows.js";
 
 /** The budget for evictable comparisons, including what they have added to the module's caches. */
 const MAX_KEPT_BYTES = 96 * 2 ** 20;
@@ -121,23 +121,23 @@ export class Handle {
   }
 
   report(): PlanRow {
-    return this.use((held) => held.report()) as PlanRow;
+    return this.use((held) => held.report());
   }
 
   pairReport(): PairReportRow {
-    return this.use((held) => held.pairReport()) as PairReportRow;
+    return this.use((held) => held.pairReport());
   }
 
   detail(finding: number): FindingDetail | null {
     const id = checkedInteger(finding, "the finding ID");
-    return this.use((held) => held.detail(id)) as FindingDetail | null;
+    return this.use((held) => held.detail(id));
   }
 
   keys(resource: number, which: UnlistedKind, from?: number): UnlistedKeys {
     checkUnlistedKind(which);
     const id = checkedInteger(resource, "the resource ID");
     const start = checkedInteger(from ?? 0, "from");
-    return this.use((held) => held.keys(id, which, start)) as UnlistedKeys;
+    return this.use((held) => held.keys(id, which, start));
   }
 
   /** Reevaluates the same documents with other options. */

@@ -10,7 +10,7 @@ import { buffer, call, runtime } from "./module.js";
 import { encodedRuleSet, type RuleObject } from "./type-rules.js";
 
 export function refusedRules(text: EncodedDocument): Diagnostic[] {
-  const diagnostics = call((module) => module.checkRules(buffer(text)) as Diagnostic[]);
+  const diagnostics = call((module) => module.checkRules(buffer(text)));
   return diagnostics.filter(
     ({ severity, code }) => severity === "error" || REFUSED_RULE_CODES.includes(code),
   );
@@ -51,5 +51,5 @@ export function typeWarnings(rules: unknown, type: string | undefined): Diagnost
   if (Object.hasOwn(rules, type) && rules[type] !== undefined) return [];
   const names = Object.keys(rules).filter((name) => typeof rules[name] === "object");
   const text = JSON.stringify(Object.fromEntries(names.map((name) => [name, {}])));
-  return call((module) => module.checkType(buffer(text), type) as Diagnostic[]);
+  return call((module) => module.checkType(buffer(text), type));
 }

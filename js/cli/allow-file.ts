@@ -4,7 +4,7 @@ import { compare } from "../api/index.js";
 import { buffer, call } from "../bridge/module.js";
 import { intendedField } from "../gate/approval-keys.js";
 import { APPROVAL_FIELDS } from "../gate/approvals.js";
-import type { Diagnostic, Range } from "../generated/types.js";
+import type { Range } from "../generated/types.js";
 import type { Approval } from "../model/gate.js";
 import { diagnosticLine } from "../render/text/diagnostics.js";
 import { decodeLossy } from "../text/encoding.js";
@@ -96,7 +96,7 @@ const keysOf = (value: unknown): string[] =>
   typeof value === "object" && value !== null && !Array.isArray(value) ? Object.keys(value) : [];
 
 function parseDocument(bytes: Uint8Array, name: string): unknown {
-  const result = call((module) => module.toJson(buffer(bytes))) as { Ok: string } | { Err: Diagnostic[] };
+  const result = call((module) => module.toJson(buffer(bytes)));
   if ("Ok" in result) return JSON.parse(result.Ok);
   throw new UserError(result.Err.map((error) => diagnosticLine(error, name)).join("\n"));
 }

@@ -1,6 +1,6 @@
 // Names the steps of a path pattern.
 
-import type { PatternStep } from "../bridge/generator-rules.js";
+import type { PatternStep } from "../generated/boundary.js";
 
 export type { PatternStep };
 

@@ -82,7 +82,7 @@ export function changedBetween(old: object, now: object, options: Options): stri
     ({ ComparisonHandle }) => new ComparisonHandle(json(old), json(now), true, true, ...optionBuffers(given)),
   );
   try {
-    return call(() => handle.changedProperties(0) as Differing[]).map(({ property }) => property);
+    return call(() => handle.changedProperties(0)).map(({ property }) => property);
   } finally {
     handle.free();
   }

@@ -1,6 +1,6 @@
 // Adapts the core's rules and keywords to the runtime's functions.
 
-import type { GeneratorRule, GeneratorTerm } from "../bridge/generator-rules.js";
+import type { GeneratorRule, GeneratorTerm } from "../generated/boundary.js";
 
 /** A keyword and its arguments. */
 export interface Term extends Pick<GeneratorTerm, "name" | "kind" | "written"> {

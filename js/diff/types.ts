@@ -1,4 +1,4 @@
-// The options and the result of `diff`.
+// The options of `diff`.
 
 import type { SpelledRules } from "../model/spelled-rules.js";
 
@@ -28,38 +28,4 @@ interface WithoutLive {
   live?: object | undefined;
   /** Ignored without `live`. */
   liveAfterApply?: object | null | undefined;
-}
-
-/** Plain data that holds keys, and never a value. A Pulumi dynamic provider can return it from `diff`. */
-export interface Diff {
-  /** The action if every unknown value changes. */
-  action: "no-op" | "update" | "replace";
-  /** The action if no unknown value changes. */
-  atLeast: Diff["action"];
-  /** False if `action` is `no-op`. */
-  changes: boolean;
-  /** The top-level keys that are added, edited or removed, or whose drift updates, sorted. */
-  changedKeys: string[];
-  /** Those of `changedKeys` that force the replacement. */
-  replaces: string[];
-  /** Whether `unique` or `delete-first` requires deleting the old resource first. */
-  deleteBeforeReplace: boolean;
-  /** The paths of the drift that only a replacement could undo, or that the last apply left, sorted. Empty without `live`. */
-  unrepaired: string[];
-  /** The top-level `stable` keys that do not change, sorted. One that is also `computed` is listed even if neither document has it. */
-  stables: string[];
-  /** The changes in which only the type differs, such as `"80"` against `80`. */
-  typeMismatches: TypeMismatch[];
-}
-
-/**
- * Elements are paired as for the decision. In a `set`, an added scalar also pairs with a removed one that it converts
- * to. In a `keyed` list, elements whose keys differ in type are a removal and an addition.
- */
-export interface TypeMismatch {
-  /** In the notation of rules, with the indexes of the new document, such as `ports[0].from`. */
-  path: string;
-  oldType: "string" | "number" | "boolean";
-  newType: TypeMismatch["oldType"];
-  forcesReplace: boolean;
 }

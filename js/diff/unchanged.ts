@@ -1,7 +1,7 @@
 // Remembers the module's answers for equal documents, so that an unchanged resource is not serialized.
 
+import type { Diff } from "../generated/types.js";
 import type { LoadedRules } from "./rules.js";
-import type { Diff } from "./types.js";
 
 /** Beyond either limit, the cache starts over. That bounds the memory if every call has another shape. */
 const MAX_ANSWERS = 4096;

@@ -14,16 +14,19 @@ use std::collections::BTreeSet;
 
 /// The rules for one resource type, in source order.
 #[derive(Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TypeRules"))]
 pub struct WrittenType {
     /// The type, `*` or an address.
     pub r#type: String,
+    /// Each path and its keywords. Paths use the same notation as findings.
+    #[cfg_attr(test, ts(inline))]
     pub rules: Vec<WrittenRule>,
 }
 
 /// A rule whose keywords have not been validated.
 #[derive(Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct WrittenRule {
-    /// The path pattern, in the same notation as finding paths.
     pub path: String,
     pub words: Vec<String>,
 }

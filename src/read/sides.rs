@@ -34,6 +34,7 @@ const LABEL_MARKS: &str = ":=,;->#*_'\"()[]";
 
 /// Two documents, each in a syntax that a comparison reads.
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct BothSides {
     /// The old document.

@@ -167,6 +167,7 @@ pub struct CausedBy {
 
 /// Keys for grouping the changes of a plan. They are valid only within one report, and are not stored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
 pub struct GroupingKeys {
     /// Equal for changes to the same attributes, with the same assessments.
     pub shape: String,
@@ -178,6 +179,7 @@ pub struct GroupingKeys {
 
 /// Enough of a difference to compare it with those of other resources, without building its finding.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
 pub struct ValueSketch {
     pub path: String,
     /// Equal if both displayed values are.

@@ -1,8 +1,10 @@
-//! Serializes the results that a report reads for every resource, for `js/bridge/rows.ts`. They cross as JSON text, because a call
-//! into JavaScript for each field would dominate their cost.
+//! Builds the results that a report reads for every resource. `schema::boundary` has their types.
 
 use crate::api::Comparison;
 use crate::model::Section;
+use crate::schema::boundary::{
+    AnalysisRow, ImpactRows, InstanceRow, PairReportRow, PairResource, PlanRow, SectionRows,
+};
 use crate::schema::{Report, Resource};
 use serde::Serialize;
 use std::mem::take;
@@ -11,16 +13,8 @@ use std::ops::Range;
 /// How far back [`intern`] searches. Similar resources are usually adjacent.
 const RECENT_VALUES: usize = 16;
 
-#[derive(Serialize)]
-#[serde(untagged)]
-enum PairResource<'r> {
-    Changed(String),
-    /// Its type and number of attributes.
-    Unchanged(&'r str, u32),
-}
-
-/// The eager result for two documents. It has no resource if either is unreadable.
-pub fn pair_row(comparison: &Comparison) -> impl Serialize {
+/// The eager result for two documents.
+pub fn pair_row(comparison: &Comparison) -> PairReportRow<'_> {
     let Report { schema, identical, resources, .. } = comparison.overview();
     let resource = resources.first().map(|resource| {
         if comparison.is_unchanged(0) {
@@ -29,12 +23,12 @@ pub fn pair_row(comparison: &Comparison) -> impl Serialize {
             PairResource::Changed(json(resource))
         }
     });
-    (schema, identical, resource)
+    PairReportRow(*schema, *identical, resource)
 }
 
 /// The eager result for a plan. Resources that differ only in their ID, address and number of unchanged attributes share a
 /// template.
-pub fn plan_row(comparison: &Comparison) -> impl Serialize {
+pub fn plan_row(comparison: &Comparison) -> PlanRow<'_> {
     let mut templates: Vec<(Resource, bool)> = Vec::new();
     let [mut resources, mut drift, mut outputs, mut declarations] = [const { Vec::new() }; 4];
     comparison.visit_resources(&mut |section, mut resource| {
@@ -47,18 +41,18 @@ pub fn plan_row(comparison: &Comparison) -> impl Serialize {
             Section::Output => &mut outputs,
             Section::Declaration => &mut declarations,
         };
-        rows.push((id, address, unchanged, intern(&mut templates, template)));
+        rows.push(InstanceRow(id, address, unchanged, intern(&mut templates, template)));
     });
     let templates: Vec<_> =
         templates.iter().map(|(resource, is_unchanged)| (json(resource), *is_unchanged)).collect();
-    let sections = json(&[resources, drift, outputs, declarations]);
+    let sections = json(&SectionRows([resources, drift, outputs, declarations]));
     let Report { schema, format, summary, stacks, .. } = comparison.overview();
-    (schema, format, summary, stacks, templates, sections)
+    PlanRow(*schema, *format, summary, stacks, templates, sections)
 }
 
-/// The part of a resource's analysis that a report reads for every change.
+/// An [`AnalysisRow`] as JSON.
 pub fn analysis_row(comparison: &Comparison, id: u32) -> String {
-    json(&(comparison.really_changes(id), comparison.grouping(id), comparison.fields_together(id)))
+    json(&AnalysisRow(comparison.really_changes(id), comparison.grouping(id), comparison.fields_together(id)))
 }
 
 /// The causes as JSON, and the advice for each.
@@ -71,11 +65,10 @@ fn json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("rows serialize")
 }
 
-/// The interned impacts of some resources, and each resource's index among them.
-pub fn impact_rows(comparison: &Comparison, ids: Range<u32>) -> impl Serialize {
+pub fn impact_rows(comparison: &Comparison, ids: Range<u32>) -> ImpactRows {
     let mut impacts = Vec::new();
     let indexes: Vec<u32> = ids.map(|id| intern(&mut impacts, comparison.impact(id))).collect();
-    (impacts, indexes)
+    ImpactRows(impacts, indexes)
 }
 
 /// Returns the index of an equal recent value, or else appends the value.

@@ -3,7 +3,7 @@
 import { describe, expect, test } from "vitest";
 import type { Fix, Plan } from "whyreplace";
 import { adviceOf, handleOf } from "#package/bridge/source.js";
-import type { Advice, Situation } from "#package/generated/types.js";
+import type { Situation } from "#package/generated/types.js";
 
 export interface RuleCase {
   /** The situation that the rule reports. Null if it only keeps later rules from giving advice. */
@@ -20,7 +20,7 @@ export interface RuleCase {
 
 /** The fixes of a plan's causes and resources that report a situation. */
 function fixesFor(plan: Plan, situation: Situation["name"]): Fix[] {
-  const [, ofCauses] = handleOf(plan).use((held) => held.causes()) as [string, Advice[][]];
+  const [, ofCauses] = handleOf(plan).use((held) => held.causes());
   const changed = plan.resources.filter(({ fixes }) => fixes.length > 0);
   const owners = [
     ...plan.causes.map(({ fixes }, index) => ({ fixes, advice: ofCauses[index] })),

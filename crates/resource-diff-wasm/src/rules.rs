@@ -28,6 +28,7 @@ impl RulesHandle {
     }
 
     /// Returns the result of [`diff`] as an object, or its refusal as a string.
+    #[wasm_bindgen(unchecked_return_type = r#"import("../generated/types.js").Diff | string"#)]
     pub fn diff(
         &self,
         old: u32,
@@ -41,7 +42,7 @@ impl RulesHandle {
     }
 
     /// The same for [`diff_live`].
-    #[wasm_bindgen(js_name = diffLive)]
+    #[wasm_bindgen(js_name = diffLive, unchecked_return_type = r#"import("../generated/types.js").Diff | string"#)]
     pub fn diff_live(
         &self,
         old: u32,

@@ -1,8 +1,8 @@
 // Generates the page's module for `whyreplace/diff`, and runs its call on the two documents that it comes from.
 
-import type { GeneratorRule } from "../../bridge/generator-rules.js";
 import { redacted } from "../../bridge/source.js";
 import { type StrictDecision, type StrictResult, strictDiff } from "../../bridge/strict-diff.js";
+import type { GeneratorRule } from "../../generated/boundary.js";
 import { isUnaligned } from "../../model/conclusion.js";
 import type { Comparison } from "../../model/report.js";
 import { type Material, materialOf } from "../material.js";

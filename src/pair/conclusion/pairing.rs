@@ -12,10 +12,12 @@ use serde::Serialize;
 
 /// Its names are not redacted, so they are only for matching.
 #[derive(Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct StreamPairing {
     /// Why the streams pass no gate.
     obstacle: Option<&'static str>,
+    /// Includes the unchanged objects. Empty if the streams are compared as lists.
     objects: Vec<PairedObject>,
     /// Whether the report is that of its one object.
     is_lone: bool,
@@ -24,18 +26,28 @@ pub struct StreamPairing {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 struct PairedObject {
-    /// The new identity, and the old one if that differs.
-    identities: Vec<ObjectName>,
-    /// Whether two identities cannot be those of one object.
+    identities: Identities,
+    /// Whether two identities cannot be those of one object. Only lone manifests are paired even so.
     is_other_object: bool,
     changes_hook: bool,
     /// Its index in the report's `objects`, if it differs.
     index: Option<usize>,
 }
 
+/// The new identity, and the old one if that differs.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(untagged)]
+enum Identities {
+    Same([ObjectName; 1]),
+    Changed([ObjectName; 2]),
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct ObjectName {
     kind: String,
     /// Such as `ConfigMap yard/horn`.
@@ -47,8 +59,11 @@ impl PairedObject {
         let changes_hook = pair.changes_hook();
         let is_other_object = pair.former.as_ref().is_some_and(|former| !former.may_be_same);
 
-        let mut identities = vec![ObjectName { kind: pair.kind, title: pair.name }];
-        identities.extend(pair.former.map(|former| ObjectName { kind: former.kind, title: former.name }));
+        let name = ObjectName { kind: pair.kind, title: pair.name };
+        let identities = match pair.former {
+            Some(former) => Identities::Changed([name, ObjectName { kind: former.kind, title: former.name }]),
+            None => Identities::Same([name]),
+        };
         PairedObject { identities, is_other_object, changes_hook, index }
     }
 }

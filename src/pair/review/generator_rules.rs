@@ -14,8 +14,8 @@ use resource_diff::rules::{EqualityWord, Rule, Rules, Scope, Term, Word};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// `js/bridge/generator-rules.ts` declares the same types.
 #[derive(Debug, Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct GeneratorRules {
     /// In each family of keywords, the first rule that ends at a path wins.
@@ -27,16 +27,21 @@ pub struct GeneratorRules {
     wrappers: Wrappers,
 }
 
+/// The path to the resource in each document. It is empty if that document is not wrapped.
 #[derive(Debug, Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 struct Wrappers {
-    /// The path to the resource in New, and in Old.
+    /// In New.
     inputs: Vec<PatternStep>,
+    /// In Old.
     response: Vec<PatternStep>,
+    /// Whether all keys beside a wrapper belong to the resource, and not only those that both documents have.
     is_merged: bool,
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct GeneratorRule {
     path: String,
@@ -48,29 +53,34 @@ pub struct GeneratorRule {
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct GeneratorTerm {
     name: &'static str,
     family: Family,
     kind: Option<EqualityKind>,
     /// Each is JSON text.
     arguments: Vec<String>,
+    /// The keyword's source text.
     written: String,
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct OptionPattern {
     path: String,
-    /// `None` if the path is invalid.
+    /// Null if the path is invalid.
     steps: Option<Vec<PatternStep>>,
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(untagged)]
 enum PatternStep {
     /// It starts with a dot.
-    Key(String),
+    Key(#[cfg_attr(test, ts(type = "`.${string}`"))] String),
     Index(u32),
-    Wildcard(&'static str),
+    /// `[?]` and `?` stand for `[name="PORT"]` and `["aws:*"]`.
+    Wildcard(#[cfg_attr(test, ts(type = r#""[*]" | "*" | "[?]" | "?""#))] &'static str),
 }
 
 impl GeneratorRules {

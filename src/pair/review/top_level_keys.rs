@@ -20,6 +20,7 @@ const MAX_MATCH_KEYS: usize = 20;
 const MAX_VALUE_BYTES: usize = 120;
 
 #[derive(Debug, Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct PairKeys {
     /// The type that the documents themselves state.
@@ -34,6 +35,7 @@ pub struct PairKeys {
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 struct TopLevelKey {
@@ -55,6 +57,7 @@ struct TopLevelKey {
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct UnchangedMember {
     /// The path for a rule: `config.region`, or `listeners[*].port`.
     path: String,

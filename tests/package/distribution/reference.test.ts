@@ -18,10 +18,10 @@ function expectDocumented(page: string, names: string[]): void {
   expect(names.filter((name) => !documented.has(name))).toEqual([]);
 }
 
-/** Lists the members of a published interface. */
+/** Lists the members of a published interface or object type. */
 function membersOf(name: string, file: string): string[] {
   const source = readFileSync(join(directory, "types-commonjs", file), "utf8");
-  const body = new RegExp(`^(?:export )?interface ${name}[ <].*?^}`, "ms").exec(source)?.[0] ?? "";
+  const body = new RegExp(`^(?:export )?(?:interface|type) ${name}[ <].*?^}`, "ms").exec(source)?.[0] ?? "";
   return body.match(/(?<=^ {4}(?:readonly )?)\w+(?=\??:)/gm) ?? [];
 }
 
@@ -40,12 +40,12 @@ test.each([
 });
 
 test.each([
-  ["CommonOptions", "javascript.md"],
-  ["WithLive", "javascript.md"],
-  ["Diff", "javascript.md"],
-  ["TypeMismatch", "api.md"],
-])("every member of %s is documented in %s", (name, page) => {
-  expectDocumented(page, membersOf(name, "diff/types.d.ts"));
+  ["CommonOptions", "javascript.md", "diff/types.d.ts"],
+  ["WithLive", "javascript.md", "diff/types.d.ts"],
+  ["Diff", "javascript.md", "generated/types.d.ts"],
+  ["TypeMismatch", "api.md", "generated/types.d.ts"],
+])("every member of %s is documented in %s", (name, page, file) => {
+  expectDocumented(page, membersOf(name, file));
 });
 
 test("every flag is documented", () => {

@@ -3,7 +3,8 @@
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
 import { type Resource, review } from "whyreplace";
-import { type DiffArguments, diffArgumentsOf } from "#package/bridge/source.js";
+import { diffArgumentsOf } from "#package/bridge/source.js";
+import type { DiffArguments } from "#package/generated/boundary.js";
 import { faultyDiffOf } from "#package/view/document/faulty-diff.js";
 import { type DynamicStep, dynamicPreview } from "../../support/dynamic-previews.js";
 

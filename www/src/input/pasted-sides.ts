@@ -8,7 +8,7 @@
 //   // rules
 //   { "*": { "replicas": "immutable" } }
 
-import type { BothSides } from "#package/bridge/sides.js";
+import type { BothSides } from "#package/generated/boundary.js";
 import type { Inputs } from "../engine/inputs.js";
 import { FIELD_LIMIT, type Source } from "../engine/source.js";
 import { inputsOfBlocks, withoutIndentation } from "./code-block.js";

@@ -1,6 +1,6 @@
 // Ends the settings of a resource with its documents, and offers them back. `settings-scope.ts` decides when.
 
-import type { PairKeys } from "#package/bridge/source.js";
+import type { PairKeys } from "#package/generated/boundary.js";
 import { type Inputs, SETTINGS } from "../engine/inputs.js";
 import { isEmpty } from "../engine/source.js";
 import { SIDES, type Side } from "../report/types.js";

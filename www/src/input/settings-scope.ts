@@ -1,6 +1,6 @@
 // Decides when settings end. They belong to one resource, which is recognized by the keys of its documents.
 
-import type { PairKeys } from "#package/bridge/source.js";
+import type { PairKeys } from "#package/generated/boundary.js";
 import { DEFAULT_INPUTS, type Inputs, SETTINGS } from "../engine/inputs.js";
 import { SIDES, type Side } from "../report/types.js";
 

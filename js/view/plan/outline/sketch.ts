@@ -1,7 +1,7 @@
 // Compares the values of every resource in a large group by their sketches, so that only a few need their findings.
 
-import type { ValueSketch } from "../../../bridge/rows.js";
 import { groupingKeys } from "../../../bridge/source.js";
+import type { ValueSketch } from "../../../generated/boundary.js";
 import type { Resource } from "../../../model/report.js";
 import { countBy, groupBy } from "../../../text/collections.js";
 import { firstSegments, isElementSegment, segmentsOf } from "../../../text/path-syntax.js";

@@ -36,6 +36,7 @@ const INPUT_KEYS: &str = "_inputKeys";
 const EARLIER_VALUES: &str = "_earlierValues";
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct DiffArguments {
     /// The state, as indented JSON.
     old: String,
