@@ -95,4 +95,17 @@ describe("values", () => {
   ])("%s", (_, old, now, paths, changes) => {
     expect(run({ a: old }, { a: now }, paths).changes).toBe(changes);
   });
+
+  test("a getter that throws fails the call, unless it is inside an ignored value", () => {
+    const closed = {
+      get client(): never {
+        throw new RangeError("closed");
+      },
+    };
+    const sized = (size: number) => ({ size, closed });
+
+    expect(run(sized(1), sized(1), { closed: "ignore" }).changes).toBe(false);
+    expect(run(sized(1), sized(2), { closed: "ignore" }).changedKeys).toEqual(["size"]);
+    expect(() => run(sized(1), sized(1), {})).toThrow("closed");
+  });
 });
