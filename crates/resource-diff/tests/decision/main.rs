@@ -26,6 +26,7 @@ mod samples;
 mod scopes;
 mod secrets;
 mod sets;
+mod shortcuts;
 mod single_values;
 mod stored_pairs;
 mod type_mismatches;
