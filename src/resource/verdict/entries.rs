@@ -12,6 +12,7 @@ use super::documents::Documents;
 use super::plan_metadata::PlanMetadata;
 use super::undisplayed::visible_part;
 use crate::schema::{Action, Classification, SettledBy};
+use json_diff::diff::DiffSite;
 use json_diff::kinds::ChangeKind;
 use json_diff::path::{Path, Step};
 use json_diff::path_set::PatternSet;
@@ -25,7 +26,7 @@ use resource_diff::decide::{DecidedSites, SiteDecision};
 pub fn settle(sites: &mut DecidedSites, documents: &Documents, plan_metadata: &PlanMetadata) -> LiveDrift {
     let Some(live) = &plan_metadata.live else { return LiveDrift::default() };
     let edits = sites.decisions.clone();
-    let LiveDrift { repaired, unrepaired, rewritten } = live.settle(sites);
+    let LiveDrift { mut repaired, unrepaired, rewritten } = live.settle(sites);
     record_cancellations(sites, edits);
 
     let shown = |paths: Vec<Path>| {
@@ -36,12 +37,14 @@ pub fn settle(sites: &mut DecidedSites, documents: &Documents, plan_metadata: &P
         shown
     };
     let Differences { paths, pairs, .. } = &sites.differences;
-    let edits = sites.contexts(SiteDecision::is_real);
+    // The index of a removed element names another one in the new inputs.
+    let keeps_path =
+        |DiffSite { kind, path }: DiffSite| kind != ChangeKind::Delete || paths.ends_with_key(path);
+    let edits = sites.contexts(SiteDecision::is_real).filter(|(_, edit)| keeps_path(edit.site));
     let edited: PatternSet = edits.map(|(_, edit)| paths.positional(pairs, edit.site.path)).collect();
 
-    let mut repaired = shown(repaired);
     repaired.retain(|path| !edited.cover(path));
-    LiveDrift { repaired, unrepaired: shown(unrepaired), rewritten: shown(rewritten) }
+    LiveDrift { repaired: shown(repaired), unrepaired: shown(unrepaired), rewritten: shown(rewritten) }
 }
 
 /// Hides the cancelled `edits` from explanations, which read the differences. A list in which a removal still forces

@@ -1,6 +1,6 @@
 // `diff` and plan entries with a live object. crates/resource-diff/tests/decision/live.rs has the decisions.
 
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { gate, type PlanEntry, review, reviewStacks, secret, toMarkdown, toText } from "whyreplace";
 import type { DiffOptions } from "whyreplace/diff";
 import { diff } from "../../support/diff.js";
@@ -68,6 +68,53 @@ test("the edit of a shifted list is shown as real if it stands", () => {
 
   expect(plan.resources[0]?.rows).toMatchObject([{ path: "zones[0]", class: "real", forcesReplace: true }]);
   expect(toText(plan)).toContain("Set zones to its previous value.");
+});
+
+test("an added null is an update of a plan entry if the service has no value there", () => {
+  const claims = (more: object) => ({ claims: [{ name: "data", ...more }] });
+  const entry = { old: claims({}), new: claims({ class: null }), live: claims({ mode: "fs" }) };
+  const plan = planOf(entry, { "*": { claims: "immutable" } });
+
+  expect(plan.resources[0]?.verdict.action).toBe("update");
+  expect(plan.resources[0]?.rows.map(({ path, forcesReplace }) => [path, forcesReplace])).toEqual([
+    ["claims[0].class", false],
+  ]);
+  expect(gate(plan, { failOn: ["replace"] }).result).toBe("passed");
+});
+
+describe("an edit is not drift", () => {
+  const [a, b, c] = [1, 2, 3].map((id) => ({ id, size: id }));
+  const driftOf = (words: Record<string, string>, ...values: unknown[]) => {
+    const [old, now, live, liveAfterApply] = values.map((value) => ({ v: value }));
+    const plan = planOf({ old, new: now, live, liveAfterApply } as Partial<PlanEntry>, { "*": words });
+    const edits = pathsOf(planOf({ old, new: now } as Partial<PlanEntry>, { "*": words }));
+    return pathsOf(plan)?.slice(edits?.length);
+  };
+
+  test.each<[string, Record<string, string>, ...unknown[]]>([
+    ["the last element removed", {}, ["a", "b"], ["a"], ["a", "b"]],
+    ["the same, with liveAfterApply", {}, ["a", "b"], ["a"], ["a", "b"], ["a", "b"]],
+    ["an inner element removed", {}, ["a", "b", "c", "d"], ["a", "c", "d"], ["a", "b", "c", "d"]],
+    ["an element inserted", {}, ["a", "b"], ["x", "a", "b"], ["a", "b"]],
+    ["a set in another order", { v: "set" }, ["a", "b"], ["a"], ["b", "a"]],
+    ["a keyed list in another order", { v: "keyed(id)" }, [a, b, c], [b, c], [c, b, a]],
+    ["an element that the apply rewrote", {}, ["a", "B"], ["a"], ["a", "b"], ["a", "b"]],
+    ["a watched key removed", { "v.*": "optional" }, { k: 1, m: 1 }, { m: 1 }, { k: 1, m: 1 }],
+    ["a value in a parsed string", { v: "json" }, '{"k":1}', '{"k":2}', '{"k":1}'],
+    ["an element in a parsed string", { v: "json" }, "[1,2]", "[1]", "[1,2]"],
+  ])("%s", (_, words, ...values) => {
+    expect(driftOf(words, ...values)).toEqual([]);
+  });
+
+  test.each<[string, string, Record<string, string>, ...unknown[]]>([
+    ["an extra element", "v", {}, ["a", "b"], ["a"], ["a", "b", "z"]],
+    ["another element", "v[0]", {}, ["a", "b"], ["a"], ["z", "b"]],
+    ["an extra element at the removed index", "v", { v: "set" }, ["a", "b"], ["b"], ["z", "b"]],
+    ["the element that moves up", "v[0].size", { v: "keyed(id)" }, [a, b], [b], [a, { ...b, size: 9 }]],
+    ["a key that an element has lost", "v[0].size", { v: "keyed(id)" }, [a, b], [b], [a, { id: 2 }]],
+  ])("but drift beside a removal is: %s", (_, path, words, ...values) => {
+    expect(driftOf(words, ...values)).toEqual([path]);
+  });
 });
 
 test("an entry is decided as by diff", () => {

@@ -11,6 +11,7 @@
 //! A repair is a guess, so its decision is never returned. It only shows whether the mistake matters.
 
 use super::comparison::decide_again;
+use super::confirmed_edits::cancel_replacements;
 use super::live::LiveObject;
 use super::rule_set::EntryRules;
 use crate::decide::{DecidedSites, SiteDecision};
@@ -37,7 +38,7 @@ pub fn mistake_behind_replacement(
         let repaired = Rc::new(repaired(&rules.rules, repairs));
         let mut decided = decide_again(sites, repaired, sites.differences.old_role());
         if let Some(responses) = responses {
-            responses.cancel_replacements(&mut decided);
+            cancel_replacements(&mut decided, &responses.now);
         }
         !replacement(&decided).is_some_and(|other| confirms(other, as_written))
     };

@@ -1,4 +1,4 @@
-//! Joins the differences of two comparisons that share their new document, by their spans in its text.
+//! Joins the differences of two comparisons that share one document, by their spans in its text.
 //!
 //! Paths cannot do that, because each comparison may pair the elements of a list differently.
 
@@ -54,6 +54,23 @@ pub fn place(context: &SiteContext) -> Span {
         true
     });
     new.span(node.unwrap_or(new.root()))
+}
+
+/// The text of the live object that a deviation concerns. That is the whole of a string. For a value that the
+/// object lacks, it is the first byte of the container, which overlaps none of its other members.
+pub fn live_place(SiteContext { differences, site, .. }: &SiteContext) -> Span {
+    let (paths, live) = (&differences.paths, &differences.pairs.pair(PairId::MAIN).old);
+
+    let mut node = None;
+    paths.up(site.path, |path| {
+        if Rc::ptr_eq(&differences.pair_at(path).old, live) {
+            node = paths.values(path).old;
+        }
+        node.is_none()
+    });
+
+    let span = live.span(node.unwrap_or(live.root()));
+    if site.kind == ChangeKind::Add { Span { end: span.start + 1, ..span } } else { span }
 }
 
 /// Whether a path is an element that could be paired with another one. The only old element cannot.

@@ -81,6 +81,42 @@ fn a_live_value_cancels_only_a_replacement_that_it_confirms() {
 }
 
 #[test]
+fn an_added_key_that_asks_for_nothing_updates_if_the_service_has_no_value() {
+    live_table! {
+        rules {"*": "immutable", "w.k": "write-only", "j": ["json", "immutable"]}
+        {},                {"a": null},                     {}                        => Update, {"changedKeys": ["a"], "replaces": []};
+        {},                {"a": null},                     {"a": null}               => Update, {"changedKeys": ["a"]};
+        {},                {"a": null},                     {"a": []}                 => Update;
+        {"a": {}},         {"a": {"k": null}},              {}                        => Update;
+        {"a": [{"n": 1}]}, {"a": [{"n": 1, "k": null}]},    {"a": [{"n": 1, "m": 1}]} => Update, {"unrepaired": []};
+        {"a": {}},         {"a": {"k": null, "m": 1}},      {"a": {"m": 1}}           => Update;
+        {},                {"a": {"k": null, "m": 1}},      {"a": {"m": 1}}           => Update;
+        {"a": [1, 2]},     {"a": [1, 2, {"k": null}]},      {"a": [1, 2, {}]}         => Update;
+        {"a": null},       {"a": null},                     {}                        => NoOp, {"unrepaired": []};
+
+        {},                {"a": null},                     {"a": 1}                  => Replace;
+        {"a": {}},         {"a": {"k": null, "m": 1}},      {"a": {}}                 => Replace;
+        {},                {"a": {"k": null}},              {}                        => Replace;
+        {"a": 1},          {"a": null},                     {}                        => Replace;
+        {},                {"a": []},                       {}                        => Replace;
+        {},                {"a": {}},                       {}                        => Replace;
+        {},                {"a": ""},                       {}                        => Replace;
+        {"a": [1]},        {"a": [1, null]},                {"a": [1]}                => Replace;
+        {"w": {}},         {"w": {"k": null}},              {"w": {}}                 => Replace;
+        {"j": "{}"},       {"j": "{\"k\":null}"},           {"j": "{}"}               => Replace;
+        {"a": [{}]},       {"a": [{"k": null}]},            {"a": [{}, {"k": 1}]}     => Replace;
+
+        rules {"l": ["optional", "immutable"], "m": ["optional({})", "immutable"]}
+        {},        {"l": []},       {} => Update, {"changedKeys": ["l"]};
+        {},        {"m": {}},       {} => Update, {"changedKeys": ["m"]};
+        {"l": []}, {"l": []},       {} => NoOp, {"unrepaired": []};
+        {"m": {}}, {"m": {}},       {} => NoOp, {"unrepaired": []};
+        {},        {"l": {}},       {} => Replace;
+        {},        {"m": {"k": ""}}, {} => Replace;
+    }
+}
+
+#[test]
 fn an_element_that_came_or_went_elsewhere_updates_if_its_key_is_mutable() {
     live_table! {
         rules {"a": "keyed(k)", "a[*].k": "mutable", "a[*].v": "immutable"}
