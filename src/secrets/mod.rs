@@ -13,6 +13,7 @@
 
 mod addresses;
 mod credentials;
+mod decoded_text;
 mod guesses;
 mod lists;
 mod masking;

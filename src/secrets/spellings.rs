@@ -15,7 +15,7 @@
 //!    A `SecretSpelling` records its `SecretConfidence` and whether it is encoded.
 //! 2. `parts` decodes the searched text: JSON escapes in up to `LEVELS` levels. Each level is also searched with its percent escapes
 //!    decoded, without its line breaks, and with both. A `DecodedText` maps its offsets back to the original.
-//! 3. At each offset, `beginning` consults the `prefixes` filter, and then finds the longest secret in the sorted `texts`.
+//! 3. At each offset that the `prefixes` filter allows, `beginning` finds the longest secret in the sorted `texts`.
 //!
 //! `confidence_in` says whether a text contains a copy, and `copies` locates them. A Base64 copy extends over all the Base64 symbols
 //! around it. Short secrets cause false positives: one under `WHOLE` bytes is never added, and one under `PART` bytes matches
@@ -26,9 +26,8 @@
 
 use super::addresses::REDACTED;
 use super::credentials::is_base64;
-use json_diff::json;
+use super::decoded_text::{DecodedText, Escaping};
 use resource_diff::normalize::base64_encoded;
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::ops::{Bound, Range};
 
@@ -121,7 +120,8 @@ impl Spellings {
     }
 
     fn insert(&mut self, text: &[u8], spelling: SecretSpelling) {
-        if let Some((word, bit)) = prefix_bit(text) {
+        if let Some(prefix) = text.first_chunk() {
+            let (word, bit) = prefix_bit(*prefix);
             self.prefixes.resize(1 << (PREFIX_BITS - 6), 0);
             self.prefixes[word] |= bit;
         }
@@ -235,48 +235,56 @@ impl Spellings {
         if text.len() < PART {
             return false;
         }
-        for at in 0..text.len() {
-            if matches!(text[at], b'\\' | b'\n' | b'%') {
-                return true;
-            }
-            if self.may_start(&text[at..]) {
-                return true;
-            }
-        }
-        false
-    }
-
-    /// Whether the filter allows a secret at the start of a text.
-    fn may_start(&self, text: &[u8]) -> bool {
-        prefix_bit(text)
-            .is_some_and(|(word, bit)| self.prefixes.get(word).is_some_and(|bits| bits & bit != 0))
+        text.iter().any(|byte| matches!(byte, b'\\' | b'\n' | b'%')) || self.first_allowed(text, 0).is_some()
     }
 
     /// The ranges of secrets in a string, verbatim or escaped by embedded documents.
     fn parts<'t>(&'t self, text: &'t [u8]) -> impl Iterator<Item = (Range<usize>, SecretSpelling)> + 't {
-        let itself = DecodedText { content: Cow::Borrowed(text), origins: None };
-        let levels =
-            std::iter::successors(Some(itself), |level| level.decoded(b'\\', json_escape)).take(LEVELS);
+        let unescaped = |level: &DecodedText<'t>| level.decoded(Escaping::Json);
+        let levels = std::iter::successors(Some(DecodedText::new(text)), unescaped).take(LEVELS);
         let spelled = |level: DecodedText<'t>| {
-            let joined = level.decoded(b'\n', line_end);
-            let joined_url = joined.as_ref().and_then(|joined| joined.decoded(b'%', percent_escape));
-            [level.decoded(b'%', percent_escape), joined_url, joined, Some(level)]
+            let joined = level.decoded(Escaping::LineEnds);
+            let joined_url = joined.as_ref().and_then(|joined| joined.decoded(Escaping::Percent));
+            [level.decoded(Escaping::Percent), joined_url, joined, Some(level)]
         };
+
         levels.flat_map(spelled).flatten().flat_map(move |level| {
             let mut at = 0;
             std::iter::from_fn(move || {
-                while level.content.len() - at >= WHOLE {
-                    let start = at;
-                    let found = self.beginning(&level.content[at..]);
-                    if let Some((length, spelling)) = found.or_else(|| self.word_at(&level.content, at)) {
-                        at += length;
-                        return Some((level.origin(start)..level.origin(at), spelling));
-                    }
-                    at += 1;
-                }
-                None
+                let (part, spelling) = self.first_part(level.content(), at)?;
+                at = part.end;
+                Some((level.origin(part.start)..level.origin(part.end), spelling))
             })
         })
+    }
+
+    /// The first secret that a text has verbatim from an offset on.
+    fn first_part(&self, text: &[u8], mut start: usize) -> Option<(Range<usize>, SecretSpelling)> {
+        while text.len() - start >= WHOLE {
+            if !self.has_short_words {
+                start = self.first_allowed(text, start)?;
+            }
+            if let Some((length, spelling)) =
+                self.beginning(&text[start..]).or_else(|| self.word_at(text, start))
+            {
+                return Some((start..start + length, spelling));
+            }
+            start += 1;
+        }
+        None
+    }
+
+    /// The first offset from `start` on at which the filter allows a secret. This is the inner loop of the search.
+    fn first_allowed(&self, text: &[u8], start: usize) -> Option<usize> {
+        let mut rest = &text[start..];
+        while let Some(prefix) = rest.first_chunk() {
+            let (word, bit) = prefix_bit(*prefix);
+            if self.prefixes.get(word)? & bit != 0 {
+                return Some(text.len() - rest.len());
+            }
+            rest = &rest[1..];
+        }
+        None
     }
 
     /// The length of the short secret that stands as a whole word at an offset.
@@ -296,9 +304,8 @@ impl Spellings {
 
     /// The length of the longest secret that prefixes `text`.
     fn beginning(&self, mut text: &[u8]) -> Option<(usize, SecretSpelling)> {
-        if !self.may_start(text) {
-            return None;
-        }
+        self.first_allowed(text.get(..PART)?, 0)?;
+
         while text.len() >= PART {
             // Take the last secret that sorts at or before `text`. If `text` does not start with it, only
             // their common prefix can start with a secret, so shorten `text` to that and retry.
@@ -332,65 +339,9 @@ fn continues_word(beside: &mut dyn Iterator<Item = &u8>) -> bool {
     }
 }
 
-/// Locates the bit of a text in the prefilter, by Fibonacci hashing.
-fn prefix_bit(text: &[u8]) -> Option<(usize, u64)> {
-    let hash = u64::from_le_bytes(*text.first_chunk::<PART>()?).wrapping_mul(0x9e37_79b9_7f4a_7c15)
-        >> (64 - PREFIX_BITS);
-    Some(((hash >> 6) as usize, 1 << (hash & 63)))
-}
-
-/// A string, or a decoded form of it.
-struct DecodedText<'t> {
-    content: Cow<'t, [u8]>,
-    /// The original offset of each byte and of the end; `None` if not decoded.
-    origins: Option<Vec<u32>>,
-}
-
-impl DecodedText<'_> {
-    fn origin(&self, at: usize) -> usize {
-        self.origins.as_ref().map_or(at, |origins| origins[at] as usize)
-    }
-
-    /// Decodes escapes and keeps invalid ones as written. Returns `None` if `mark` does not occur.
-    fn decoded(&self, mark: u8, escape: Escape) -> Option<Self> {
-        let text = &*self.content;
-        if !text.contains(&mark) {
-            return None;
-        }
-        let (mut content, mut origins) = (Vec::new(), Vec::new());
-        let mut at = 0;
-        while at < text.len() {
-            let escaped = escape(&text[at..]);
-            let end = at + escaped.as_ref().map_or(1, |(length, _)| *length);
-            match escaped {
-                Some((_, bytes)) => content.extend_from_slice(&bytes),
-                None => content.push(text[at]),
-            }
-            origins.resize(content.len(), self.origin(at) as u32);
-            at = end;
-        }
-        origins.push(self.origin(at) as u32);
-        Some(DecodedText { content: Cow::Owned(content), origins: Some(origins) })
-    }
-}
-
-/// Parses a leading escape into its length and decoded bytes.
-type Escape = fn(&[u8]) -> Option<(usize, Vec<u8>)>;
-
-fn json_escape(text: &[u8]) -> Option<(usize, Vec<u8>)> {
-    let length = json::escape_length(text)?;
-    Some((length, json::unescape(&text[..length]).into_owned()))
-}
-
-/// For URLs, such as a database URL with a password.
-fn percent_escape(text: &[u8]) -> Option<(usize, Vec<u8>)> {
-    let [b'%', high, low, ..] = text else { return None };
-    let digit = |symbol: &u8| char::from(*symbol).to_digit(16);
-    Some((3, vec![(digit(high)? << 4 | digit(low)?) as u8]))
-}
-
-/// Base64 may be line-wrapped.
-fn line_end(text: &[u8]) -> Option<(usize, Vec<u8>)> {
-    let length = if text.starts_with(b"\r\n") { 2 } else { 1 };
-    (length == 2 || text.starts_with(b"\n")).then(|| (length, Vec::new()))
+/// Locates the bit of a prefix in the prefilter, by Fibonacci hashing.
+#[inline]
+fn prefix_bit(prefix: [u8; PART]) -> (usize, u64) {
+    let hash = u64::from_le_bytes(prefix).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> (64 - PREFIX_BITS);
+    ((hash >> 6) as usize, 1 << (hash & 63))
 }

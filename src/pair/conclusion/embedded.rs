@@ -16,14 +16,15 @@ pub fn embedded_mismatches(differences: &PairDifferences, difference: &PairDiffe
     }
     let as_json = [Term::new(Word::Equality(EqualityWord::Json), "")];
     let Some(inner) = context.differences.retry(context.site, &as_json).nested else { return Vec::new() };
-    if differences.reviewed.explained.masking.redacts_whole(&context) {
+
+    let parts = inner.all.iter().map(|each| SiteContext::new(&inner, context.old_is, each.site));
+    let mismatches: Vec<KeyReason> = parts.filter_map(|part| mismatch(&part)).collect();
+
+    // Redacting a long string is slow, so that test comes last.
+    if mismatches.is_empty() || differences.reviewed.explained.masking.redacts_whole(&context) {
         return Vec::new();
     }
-    inner
-        .all
-        .iter()
-        .filter_map(|each| mismatch(&SiteContext::new(&inner, context.old_is, each.site)))
-        .collect()
+    mismatches
 }
 
 fn mismatch(context: &SiteContext) -> Option<KeyReason> {
