@@ -31,7 +31,7 @@ fn is_stored_digest(document: &Document, name: &str, value: NodeId) -> bool {
 }
 
 /// Recognizes decimal, hexadecimal, Base32 and either Base64 alphabet, also after a label such as `sha256:`.
-fn is_encoded_digest(text: &str) -> bool {
+pub fn is_encoded_digest(text: &str) -> bool {
     let is_algorithm = |label: &str| label == "md5" || label.starts_with("sha");
     let labeled = text.split_once([':', '-']).filter(|(label, _)| is_algorithm(&label.to_ascii_lowercase()));
     is_bare_digest(text) || labeled.is_some_and(|(_, digest)| is_bare_digest(digest))

@@ -15,7 +15,10 @@ mod explain;
 mod review;
 mod verdict;
 
-pub use equivalence::{KnownValue, is_generated_value, is_masked_by_service, is_placeholder, is_timestamp};
+pub use equivalence::{
+    KnownValue, has_declared_digest, has_old_digest, is_generated_value, is_masked_by_service,
+    is_placeholder, is_timestamp,
+};
 pub use explain::{Assessment, SideLabels, identifying_member};
 pub use review::{
     AssessedDifference, DisplayContext, ExplainedDecision, FindingFilter, ProviderAnswers, ReviewCache,

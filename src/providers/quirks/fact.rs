@@ -27,6 +27,8 @@ pub struct AttributeFact {
     #[serde(rename = "equal", deserialize_with = "parse_terms")]
     pub normalizers: Vec<Term>,
     pub decode: Option<ValueNotation>,
+    /// With `yaml`, whether the parser reads YAML 1.1, in which a bare `off` is a Boolean.
+    pub legacy_yaml: bool,
     /// With `gcp-link`, the parents in which a short name resolves, such as `zones/{zone}/disks`.
     pub resolves_in: Vec<String>,
     matters: Vec<String>,

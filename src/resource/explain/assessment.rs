@@ -11,8 +11,8 @@ use crate::providers::kubernetes::manifest_type;
 use crate::providers::quirks::{ResourceKnowledge, attribute_names};
 use crate::providers::server_fields::is_server_field;
 use crate::resource::equivalence::{
-    Equivalence, ValueOrigin, equivalence, is_iam_policy, is_removal, possible_noise, respelled_number,
-    same_policy_members, significant_whitespace, takes_policy_list,
+    Equivalence, QUOTES_MATTER, Requoted, ValueOrigin, equivalence, is_iam_policy, is_removal,
+    possible_noise, respelled_number, same_policy_members, significant_whitespace, takes_policy_list,
 };
 use crate::resource::verdict::ResourceDecision;
 use crate::schema::{Cause, Classification, Embedded, Evidence, Grade, OldIs, ReallyChanges, SettledBy};
@@ -194,11 +194,27 @@ impl Assessor {
         }
 
         // A hint describes the values, so give none for a secret.
-        match self.by_hint(context, answer) {
+        match self.by_quotes(context).or_else(|| self.by_hint(context, answer)) {
             Some(hint) if !is_masked() => hint,
             _ if suggestion.is_none() => by_resemblance(context).unwrap_or(answer.into()),
             _ => answer.into(),
         }
+    }
+
+    /// Assesses two YAML strings in which a value such as `off` gains or loses its quotes. Only their reader decides
+    /// whether that is a change. Beside another edit, the value's own row gives the evidence, if it has one.
+    fn by_quotes(&self, context: &SiteContext) -> Option<Assessment> {
+        let old = Scalar::text_at(context.documents.old, context.old?)?;
+        let new = Scalar::text_at(context.documents.new, context.new?)?;
+        let requoted = Requoted::find(&old, &new)?;
+        if !requoted.is_only_change() {
+            return (!requoted.changes_type()).then(|| Assessment::new(ReallyChanges::Yes, QUOTES_MATTER));
+        }
+
+        let facts = self.knowledge.at(&attribute_names(&context.path()));
+        let is_retyped = requoted.changes_type() && facts.iter().any(|fact| fact.legacy_yaml);
+        let answer = if is_retyped { ReallyChanges::Yes } else { ReallyChanges::Unknown };
+        Some(Assessment::new(answer, QUOTES_MATTER))
     }
 
     /// Revises an answer that has no evidence. The result is never an all-clear.

@@ -5,6 +5,7 @@
 //! "{\"limit\": 5}"  "{\"limit\": 6}"    retry.limit
 //! "limit: 5"        "limit: '5'"        retry.limit
 //! "limit: 5 # why"  "limit: '5'"        retry.limit, and retry for the comment
+//! "gzip: off"       "gzip: 'off'"       retry.gzip, from `false` to `"off"`
 //! "{\"limit\": 5}"  {"limit": "5"}      retry.limit, and retry for the shape
 //! [{"limit": 5}]    {"limit": "5"}      retry[0].limit, and retry for the shape
 //! ```
@@ -17,6 +18,7 @@
 use super::container_defaults::ContainerDefaults;
 use super::labels::{ancestry, values_at};
 use super::{MAX_NESTING, RowBuilder, understate};
+use crate::resource::equivalence::{QUOTES_MATTER, Requoted};
 use crate::resource::explain::{READER_CONVERTS, by_rule};
 use crate::resource::review::AssessedDifference;
 use crate::schema::{
@@ -56,12 +58,20 @@ impl RowBuilder<'_> {
         }
 
         let is_edited = is_different && !whole.really_changes().is_spurious();
-        let (opening, inner) = self.open(site, outer, is_edited)?;
+        let requoted = requoted_in(outer);
+        let (opening, inner) = match &requoted {
+            Some(requoted) => self.open_requoted(site, requoted)?,
+            None => self.open(site, outer, is_edited)?,
+        };
         if self.has_inner_differences(site) {
             return None;
         }
 
         let mut rows = self.inner_rows(inner, site.path, opening == Opening::BlockAndList);
+        if let Some(requoted) = &requoted {
+            mark_requoted(&mut rows, requoted);
+        }
+
         let has_mismatch = rows.iter().any(DiffRow::is_scalar_mismatch);
         let is_edited_json = is_edited && matches!(opening, Opening::JsonStrings | Opening::JsonAndContainer);
         if !has_mismatch && !is_edited_json {
@@ -190,6 +200,12 @@ impl RowBuilder<'_> {
         }
     }
 
+    /// Opens two YAML strings so that a requoted value has another type on each side.
+    fn open_requoted(&self, site: DiffSite, requoted: &Requoted) -> Option<(Opening, Differences)> {
+        let documents = requoted.typed_documents().filter(have_distinct_keys)?;
+        Some((Opening::YamlStrings, self.compared.with_documents(site, documents, Embedded::Yaml)))
+    }
+
     /// Opens two JSON strings that a `secret` rule for an inner path hides, so that their other edits show.
     fn open_around_secret(&self, site: DiffSite) -> Option<(Opening, Differences)> {
         let context = self.reviewed.decision().sites.context_in(self.compared, site);
@@ -268,14 +284,40 @@ fn json_document(json: &str) -> Option<Document> {
     read_container(if json.starts_with('"') { content(json)? } else { json.to_owned() })
 }
 
-/// `None` if a key is repeated, since only its last value would be compared.
 fn yaml_documents(
     [old, new]: [&str; 2],
     convert: fn(&str) -> Result<String, Problem>,
 ) -> Option<[Document; 2]> {
     let read = |json| read_container(convert(&content(json)?).ok()?);
-    let documents = [read(old)?, read(new)?];
-    documents.iter().all(|document| repeated_keys(document).is_empty()).then_some(documents)
+    Some([read(old)?, read(new)?]).filter(have_distinct_keys)
+}
+
+/// Of a repeated key, only the last value would be compared.
+fn have_distinct_keys(documents: &[Document; 2]) -> bool {
+    documents.iter().all(|document| repeated_keys(document).is_empty())
+}
+
+/// The requoted values in the masked text of a row's two strings.
+fn requoted_in(DiffRow { old, new, .. }: &DiffRow) -> Option<Requoted> {
+    let [old, new] = [old, new].map(|value| {
+        let string = value.as_ref().filter(|value| value.r#type == ValueType::String)?;
+        masked_json(string).filter(|json| json.contains(':'))
+    });
+    Requoted::find(&content(old?)?, &content(new?)?)
+}
+
+/// Makes the row of each requoted value a type mismatch, which is a change only for some readers.
+fn mark_requoted(rows: &mut [DiffRow], requoted: &Requoted) {
+    for row in rows {
+        let [Some(old), Some(new)] = [&row.old, &row.new].map(|value| masked_json(value.as_ref()?)) else {
+            continue;
+        };
+        if requoted.has_forms(old, new) || requoted.has_forms(new, old) {
+            row.cause = Cause::Type;
+            row.really_changes = row.really_changes.min(ReallyChanges::Unknown);
+            row.evidence = Some(Evidence { reason: QUOTES_MATTER.to_owned() });
+        }
+    }
 }
 
 /// An object, or the only object of a list.

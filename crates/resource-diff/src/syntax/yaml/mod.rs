@@ -8,6 +8,7 @@ mod scalar;
 
 pub use aliases::{is_alias, value_in_excerpt};
 pub use legacy::{kubernetes_json, legacy_boolean};
+pub use scalar::is_ambiguous;
 
 use super::annotation::Annotations;
 use super::cursor::Cursor;
