@@ -9,9 +9,9 @@ use crate::pair::conclusion::{
 use crate::providers::stored_digest::holds_stored_digest;
 use crate::read::excerpt::Excerpt;
 use crate::read::objects::StreamPart;
-use crate::resource::{identifying_member, is_masked_by_service};
+use crate::resource::{has_old_digest, identifying_member, is_masked_by_service};
 use crate::schema::{
-    Action, Cause, ChangeKind, Classification, DiffRow, FixWhen, PairEdit, PairEditKind, ValueType,
+    Action, Cause, ChangeKind, Classification, DiffRow, FixWhen, PairEdit, PairEditKind, SettledBy, ValueType,
 };
 use indexmap::IndexMap;
 use json_diff::json::quoted;
@@ -66,7 +66,8 @@ pub fn edited_values<'d, 'r>(
     let mut values = IndexMap::new();
     for WholeValue { path, context, parts, rows } in differences.whole_values(&mismatches.enclosing)? {
         let parts: Vec<_> = parts.into_iter().map(|index| &differences.all[index]).collect();
-        if parts.iter().all(|part| part.is_already_live) {
+        // Skip a value that needs no rule to be equal, such as content and its hash under `hashed`.
+        if parts.iter().all(|part| part.assessed.class == Classification::Same(SettledBy::BuiltIn)) {
             continue;
         }
 
@@ -166,13 +167,21 @@ impl EditedValue<'_, '_> {
 
     /// Whether Old says what New should have here.
     fn is_editable(&self, differences: &PairDifferences) -> bool {
-        let SiteContext { documents, old, .. } = self.context;
-
         // Do not copy from a live resource into a CloudFormation template. That changes the template, which
         // can itself replace the resource.
         !differences.is_live_against_template
             && !self.parts.iter().any(|part| part.is_unmatched || part.is_already_live)
-            && !old.is_some_and(|old| holds_stored_digest(documents.old, old, &self.context.path()))
+            && !self.holds_digest()
+    }
+
+    /// Whether Old has a digest in place of some content.
+    fn holds_digest(&self) -> bool {
+        let SiteContext { documents, old, .. } = self.context;
+        let mut inner = self.parts.iter().filter_map(|part| part.context.as_ref());
+
+        old.is_some_and(|old| holds_stored_digest(documents.old, old, &self.context.path()))
+            || has_old_digest(&self.context)
+            || inner.any(has_old_digest)
     }
 
     /// When to restore the old value; `None` if the fix leaves it.
@@ -247,7 +256,7 @@ impl EditedValue<'_, '_> {
     }
 
     pub fn can_revert(&self, differences: &PairDifferences) -> bool {
-        if self.copies_open_key || self.would_replace_reference() {
+        if self.copies_open_key || self.would_replace_reference() || self.holds_digest() {
             return false;
         }
         if self.context.old.is_some_and(|old| is_masked_by_service(self.context.documents.old, old)) {

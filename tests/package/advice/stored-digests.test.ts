@@ -40,3 +40,56 @@ test("a script, and a digest in another attribute, keep their undo", () => {
   expect(adviceOn("user_data", "echo one", "echo two")).toContain("echo one");
   expect(adviceOn("commit", commit, "b2".repeat(20))).toContain(commit);
 });
+
+describe("a digest in Old", () => {
+  const hex = createHash("sha256").update("select 1").digest("hex");
+  const fixOf = (old: unknown, now: unknown, rules: object) =>
+    compare({ title: "Sales", body: old }, { title: "Revenue", body: now }, { rules: { "*": rules } })
+      .conclusion.fix;
+  const editsOf = (old: unknown, now: unknown, rules: object) => fixOf(old, now, rules)?.edits ?? [];
+
+  test.each([
+    ["hashed", `sha256:${hex}`, { body: ["hashed", "ignore-remote", "immutable"] }],
+    ["hash-of", hex, { body: ["hash-of(sha256)", "immutable"] }],
+  ])("is not copied under `%s`, whether or not the content changes", (_, digest, rules) => {
+    expect(editsOf(digest, "select 1", rules)).toEqual([]);
+    expect(editsOf(digest, "select 2", rules)).toEqual([]);
+  });
+
+  test.each([
+    ["hashed", `sha256:${hex}`, { body: ["hashed", "ignore-remote", "immutable"] }],
+    ["hash-of", hex, { body: ["hash-of(sha256)", "immutable"] }],
+  ])("is not copied in a plan under `%s`", (_, digest, rules) => {
+    const entry = (body: string) => ({
+      address: body,
+      action: "replace",
+      old: { body: digest },
+      new: { body },
+    });
+    const [same, edited] = review([entry("select 1"), entry("select 2")], {
+      rules: { "*": rules },
+    }).resources;
+
+    expect(same.fixes.map(({ kind }) => kind)).not.toContain("keep");
+    expect(edited.fixes).toContainEqual(expect.objectContaining({ kind: "keep", snippets: [] }));
+    expect(JSON.stringify([same.fixes, edited.fixes])).not.toContain(hex);
+  });
+
+  test("is not copied without a rule, if it is the hash of New", () => {
+    expect(editsOf(hex, "select 1", { body: "immutable" })).toEqual([]);
+  });
+
+  test("is not copied with a removed element", () => {
+    const rules = { body: "immutable", "body[*].query": "hash-of(sha256)" };
+    expect(editsOf([{ query: hex }], [], rules)).toEqual([]);
+  });
+
+  test("needs no advice if it is equal as written", () => {
+    expect(fixOf(`sha256:${hex}`, "select 1", { body: ["hashed", "ignore-remote"] })).toBeFalsy();
+  });
+
+  test("is not assumed: content under such a rule is restored", () => {
+    const rules = { body: ["hash-of(sha256)", "immutable"] };
+    expect(editsOf("select 1", hex, rules)).toMatchObject([{ path: "body", kind: "restore-secret" }]);
+  });
+});
