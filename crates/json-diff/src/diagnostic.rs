@@ -282,6 +282,8 @@ codes! {
     PlanDeletions "plan-deletions" Note;
     /// Without the resource schemas, an update may be a replacement that the input does not mark.
     PlanUnchecked "plan-unchecked" Note;
+    /// An entry has no action, and no rule says whether its change forces replacement. It is listed as an update.
+    EntryUndecided "entry-undecided" Warning;
     /// Pulumi could not ask a provider about an update, which may therefore be a replacement.
     PreviewUnchecked "preview-unchecked" Warning;
     /// A fragment names no resource type, and only one type has its attributes.

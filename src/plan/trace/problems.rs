@@ -10,6 +10,7 @@ use json_diff::diagnostic::{Code, Problem};
 use json_diff::sort::Gather;
 use resource_diff::decide::SiteDecision;
 use resource_diff::mistakes::{RuleUsage, SearchedSites, rule_mistakes};
+use resource_diff::name_list::listed;
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
@@ -42,8 +43,7 @@ impl ReviewedPlan {
         for plan in plans.iter().filter(|plan| plan.rule_text.is_some()) {
             for ((id, change), decided) in with_ids(plan.changes()).zip(&plan.resources) {
                 resources.push((change.address.as_str(), change.r#type.as_str()));
-                let has_stated_action = change.tool.info.cli.is_some() || change.stated.is_some();
-                if has_stated_action || plan.inputs.plan.sides != ComparedSides::Planned {
+                if !plan.is_decided_by_rules(change) {
                     continue;
                 }
 
@@ -68,6 +68,41 @@ impl ReviewedPlan {
         first.inputs.rules.diagnostics(resources, &needing_rules, mistakes)
     }
 
+    /// Whether a change is an entry of a tool's own list, and states no action.
+    fn is_decided_by_rules(&self, change: &ResourceChange) -> bool {
+        let has_stated_action = change.tool.info.cli.is_some() || change.stated.is_some();
+        !has_stated_action && self.inputs.plan.sides == ComparedSides::Planned
+    }
+
+    /// Warns of the entries that are listed as updates only because nothing says otherwise.
+    fn undecided_entries(&self) -> Option<Problem> {
+        // The empty rule set asks to assume an update, as it does for a gate.
+        let has_rules = self.rule_text.is_some();
+        if has_rules && self.inputs.rules.is_empty() {
+            return None;
+        }
+
+        let is_settled =
+            |id| has_rules && self.resource(id).is_some_and(|each| each.decision().is_settled_by_rules());
+        let mut addresses = Vec::new();
+        for ((id, change), decided) in with_ids(self.changes()).zip(&self.resources) {
+            let is_update = decided.is_readable && decided.resource.verdict.action == Action::Update;
+            if is_update && self.is_decided_by_rules(change) && !is_settled(id) {
+                addresses.push(change.address.as_str());
+            }
+        }
+        if addresses.is_empty() {
+            return None;
+        }
+
+        let message = format!(
+            "{} may be replaced instead of updated, because no rule says whether a changed key forces replacement",
+            listed(addresses.into_iter(), ", ")
+        );
+        let remedy = "Mark the key `mutable` or `immutable` in the rules, or state the entry's `action`.";
+        Some(Problem::new(Code::EntryUndecided, message, None).with_note(remedy))
+    }
+
     fn rule_mistakes(&self, id: ChangeId) -> Vec<Problem> {
         let Some(resource) = self.resource(id) else { return Vec::new() };
         let sites = &resource.decision().sites;
@@ -84,6 +119,7 @@ impl ReviewedPlan {
         problems.retain(|problem| problem.span.is_none() || !named.contains(&problem.identity()));
         problems.extend(self.problems.iter().cloned());
         problems.extend(self.update_problems());
+        problems.extend(self.undecided_entries());
         for (change, decided) in
             plan.changes.iter().zip(&self.resources).filter(|(_, decided)| decided.is_readable)
         {

@@ -18,6 +18,11 @@ use resource_diff::rules::{RuleState, Rules, Word};
 use resource_diff::syntax::cursor::Cursor;
 
 impl ResourceDecision {
+    /// Whether the user's rules give every change a cost, or say which keys force replacement.
+    pub fn is_settled_by_rules(&self) -> bool {
+        self.has_forcing_rules() || (self.has_cost_rules() && !self.has_unmarked_change(true))
+    }
+
     /// Whether the tool sees a change to which the user has given no cost. It sees through normalizers if it `applies_rules`.
     pub fn has_unmarked_change(&self, applies_rules: bool) -> bool {
         let mut differences = self.sites.contexts(SiteDecision::is_difference);

@@ -141,6 +141,12 @@ impl PlanRules {
         rules
     }
 
+    /// Whether the set has no rule at all.
+    pub fn is_empty(&self) -> bool {
+        let set = &self.read.set;
+        set.types.iter().all(|each| listed_rules(set, &[each.name.as_str()]).is_empty())
+    }
+
     /// Whether a resource's rules also affect unchanged values, by marking them secret or stable.
     pub fn apply_to_unchanged(&self, address: &str, r#type: &str) -> bool {
         let speaks = |rule: &Rc<Rule>| rule.has(SECRET) || rule.has(Word::Flag(Flag::Stable));

@@ -8,6 +8,8 @@ import {
   type Plan,
   type PlanEntry,
   review,
+  toAlerts,
+  toMarkdown,
   toText,
   unknown,
 } from "whyreplace";
@@ -167,4 +169,34 @@ test.each(recordedPlans())("$name as a list", ({ changes }) => {
     ...snippets.map(({ code }) => code),
   ]);
   expect(advice.filter((text) => FOREIGN_SYNTAX.test(text))).toEqual([]);
+});
+
+describe("an entry without an action", () => {
+  const warnings = (plan: Plan) => plan.diagnostics.filter(({ code }) => code === "entry-undecided");
+
+  test.each([
+    ["no rules", undefined, 1],
+    ["only a normalizer", { "*": { size: "integer" } }, 1],
+    ["a cost for another key", { "*": { name: "mutable" } }, 1],
+    ["a cost for the changed key", { "*": { size: "mutable" } }, 0],
+    ["a forcing rule", { "*": { zone: "immutable" } }, 0],
+    ["the empty rule set", {}, 0],
+  ])("has a warning exactly if its gate is undecided, with %s", (_, rules, count) => {
+    const plan = review([resized], { rules });
+
+    expect(warnings(plan)).toHaveLength(count);
+    expect(resultOf(plan, "replace")).toBe(count > 0 ? "undecided" : "passed");
+  });
+
+  test("shares one warning with the others, in every output and in a saved report", () => {
+    const stated = { ...resized, address: "stated", action: "update" };
+    const plan = review([resized, stated, { ...resized, address: "spare" }, { address: "added", new: {} }]);
+    const [{ message }] = warnings(plan);
+
+    expect(message.match(/`\w+`/g)).toEqual(["`worker`", "`spare`"]);
+    expect(toAlerts(plan)).toMatchObject([{ level: "warning" }]);
+    expect(toAlerts(JSON.parse(JSON.stringify(plan)))).toEqual(toAlerts(plan));
+    expect(toText(plan)).toMatchSnapshot();
+    expect(toMarkdown(plan)).toMatchSnapshot();
+  });
 });
