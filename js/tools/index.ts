@@ -17,6 +17,7 @@ export const TOOL_ADVICE: Readonly<Record<string, ToolAdvice>> = {
 
 /** For a tool whose language is unknown. */
 export const GENERIC_ADVICE: ToolAdvice = {
+  usesRowPaths: true,
   assign: (_, { properties }) => {
     const members = properties.map(({ name, recorded }) => `${JSON.stringify(name)}: ${recorded}`);
     return [{ language: "json", code: `{${members.join(", ")}}` }];
