@@ -97,7 +97,7 @@ describe("hidden state", () => {
     const comparison = pair(new Redacted("a"), 1, "immutable", { remote: { value: new Disk() } });
     expect(warnings(comparison)).toEqual(["hidden-state old", "hidden-state remote"]);
     expect(warnings(comparison.decide())).toEqual(["hidden-state old"]);
-    const plan = review([{ address: "a", old: {}, new: { disk: new Disk() } }]);
+    const plan = review([{ address: "a", action: "update", old: {}, new: { disk: new Disk() } }]);
     expect([warnings(plan), warnings(plan.decide())]).toEqual([["hidden-state plan"], ["hidden-state plan"]]);
   });
 
@@ -133,7 +133,9 @@ describe("replacer", () => {
 
   test("applies to a list of resources", () => {
     const side = (text: string) => ({ value: new Redacted(text) });
-    const plan = review([{ address: "a", old: side("CANARY-1"), new: side("CANARY-2") }], { replacer });
+    const plan = review([{ address: "a", action: "update", old: side("CANARY-1"), new: side("CANARY-2") }], {
+      replacer,
+    });
     expect([plan.resources[0]?.verdict.action, warnings(plan)]).toEqual(["update", []]);
     expect(JSON.stringify(plan) + toText(plan)).not.toContain("CANARY");
   });
@@ -224,8 +226,8 @@ describe("ref", () => {
     const [old, now] = [{ value: tunnel("t-1", "a") }, { value: tunnel("t-1", "b") }];
     const options = { rules: { "*": { value: "ref" } } };
     const list = ["a", "b"].map((address) => ({ address, old, new: now }));
-    for (const report of [compare(old, now, options), review(list, options)])
-      expect(warnings(report)).toEqual(["ref-key-missing rules"]);
+    expect(warnings(compare(old, now, options))).toEqual(["ref-key-missing rules"]);
+    expect(warnings(review(list, options))).toEqual(["ref-key-missing rules", "entry-undecided plan"]);
   });
 });
 
