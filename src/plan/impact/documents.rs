@@ -4,7 +4,8 @@ use super::attributes::ResourceSettings;
 use super::deletion::{deletion_stake, gravest, indirect_stake};
 use super::object_expiry::{earlier_expiry, rules_of};
 use super::scale_down::{
-    SCALE_POLICY, SCALE_SETTINGS, is_stateful_set, lacks_claim_templates, scale_down_stake,
+    SCALE_POLICY, SCALE_SETTINGS, is_generic_manifest, is_stateful_set, lacks_claim_templates,
+    manifest_scale_down_stake, scale_down_stake,
 };
 use super::update::{expiry_stake, update_stake};
 use super::{Assessed, data_loss};
@@ -46,7 +47,8 @@ pub fn assess_documents_destruction(
 fn lost_in_update(tool: &'static ToolProfile, attributes: &PairAttributes) -> Option<Stake> {
     let resource_type = ResourceType::get(tool, &attributes.r#type);
     let is_stateful_set = is_stateful_set(&resource_type);
-    if resource_type.updates.is_empty() && !is_stateful_set {
+    let is_generic_manifest = is_generic_manifest(&resource_type);
+    if resource_type.updates.is_empty() && !is_stateful_set && !is_generic_manifest {
         return None;
     }
 
@@ -55,6 +57,9 @@ fn lost_in_update(tool: &'static ToolProfile, attributes: &PairAttributes) -> Op
         |name: &str| attributes.changed.iter().any(|path| meets(path, resource_type.path_of(name)));
     let change = change_of(tool, attributes);
     let settings = ResourceSettings::new(&change, &resource_type, Some(ResourceValues::of_pair(attributes)));
+    if is_generic_manifest {
+        return manifest_scale_down_stake(&settings);
+    }
 
     let may_have_claims = is_stateful_set && !whole_old(attributes).is_some_and(lacks_claim_templates);
     if may_have_claims && SCALE_SETTINGS.into_iter().any(is_changed) {

@@ -33,7 +33,9 @@ pub use documents::{assess_documents_destruction, assess_documents_update};
 use fate::old_object_fate;
 use json_diff::kinds::ChangeKind;
 pub use migration::migration_steps;
-use scale_down::{SCALE_POLICY, is_stateful_set, scale_down_stake};
+use scale_down::{
+    SCALE_POLICY, is_generic_manifest, is_stateful_set, manifest_scale_down_stake, scale_down_stake,
+};
 use stated_type::stated_type;
 use std::cell::LazyCell;
 use std::cmp::Reverse;
@@ -248,6 +250,9 @@ impl<'a> TypedChange<'a> {
         if is_stateful_set(self.resource_type) {
             let stake = scale_down_stake(self.resource_type, &settings, &settings.planned(SCALE_POLICY));
             stakes.extend(stake.map(|stake| (UpdateEvidence::Values, stake)));
+        }
+        if is_generic_manifest(self.resource_type) {
+            stakes.extend(manifest_scale_down_stake(&settings).map(|stake| (UpdateEvidence::Values, stake)));
         }
 
         let rank = |(evidence, stake): &(UpdateEvidence, Stake)| {

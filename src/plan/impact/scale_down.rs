@@ -14,6 +14,9 @@ const FIRST_ORDINAL: &str = "spec.ordinals.start";
 /// The settings that decide which pods exist.
 pub const SCALE_SETTINGS: [&str; 2] = [REPLICAS, FIRST_ORDINAL];
 
+/// The attributes of `kubernetes_manifest` that hold its object. Only `object` has what an autoscaler or another tool has set.
+const MANIFEST_ROOTS: [&str; 2] = ["manifest", "object"];
+
 pub fn is_stateful_set(resource_type: &ResourceType) -> bool {
     resource_type.is_one_of(STATEFUL_SETS)
 }
@@ -27,25 +30,57 @@ pub fn lacks_claim_templates(manifest: Cursor) -> bool {
     manifest.has("kind") && spec.has("template") && !has_templates
 }
 
-/// The policy must be in the input. It is rarely set, and a preview without values would otherwise warn of every edit.
+pub fn is_generic_manifest(resource_type: &ResourceType) -> bool {
+    resource_type.is_one_of("kubernetes_manifest")
+}
+
 pub fn scale_down_stake(
     resource_type: &ResourceType,
     settings: &ResourceSettings,
     policy: &[Setting],
 ) -> Option<Stake> {
-    let may_delete =
-        |policy: &Setting| matches!(policy, Setting::Sensitive(_)) || policy.visible() == Some("Delete");
-    if !policy.iter().any(may_delete) || !may_remove_pods(settings) {
+    if !may_delete_claims(policy) || !may_remove_pods(settings, SCALE_SETTINGS) {
         return None;
     }
-
-    let lost = "the volume claims of the pods that it removes";
-    Some(Stake { lost, ..resource_type.category?.stake(Ending::Deleted) })
+    lost_claims(resource_type)
 }
 
-fn may_remove_pods(settings: &ResourceSettings) -> bool {
-    let old = SCALE_SETTINGS.map(|name| settings.prior(name));
-    let new = SCALE_SETTINGS.map(|name| settings.planned(name));
+/// The same for a `StatefulSet` inside `kubernetes_manifest`.
+pub fn manifest_scale_down_stake(settings: &ResourceSettings) -> Option<Stake> {
+    if !MANIFEST_ROOTS.into_iter().any(|root| is_scaled_down_in(root, settings)) {
+        return None;
+    }
+    lost_claims(&ResourceType::of_api_object("kubernetes:apps:StatefulSet"))
+}
+
+fn is_scaled_down_in(root: &str, settings: &ResourceSettings) -> bool {
+    let path = |name: &str| format!("{root}.{name}");
+    if !may_delete_claims(&settings.planned(&path(SCALE_POLICY))) {
+        return false;
+    }
+
+    // Plan text hides the kind, which is unchanged, so there the policy must suffice.
+    let kinds = settings.prior(&path("kind"));
+    let is_other_kind = kinds.iter().filter_map(Setting::visible).any(|kind| kind != "StatefulSet");
+    let lacks_claims =
+        settings.whole_prior().and_then(|old| old.get(root)).is_some_and(lacks_claim_templates);
+    !is_other_kind && !lacks_claims && may_remove_pods(settings, [&path(REPLICAS), &path(FIRST_ORDINAL)])
+}
+
+fn lost_claims(stateful_set: &ResourceType) -> Option<Stake> {
+    let lost = "the volume claims of the pods that it removes";
+    Some(Stake { lost, ..stateful_set.category?.stake(Ending::Deleted) })
+}
+
+/// The policy must be in the input. It is rarely set, and a preview without values would otherwise warn of every edit.
+fn may_delete_claims(policy: &[Setting]) -> bool {
+    policy.iter().any(|value| matches!(value, Setting::Sensitive(_)) || value.visible() == Some("Delete"))
+}
+
+/// `paths` lead to the [`SCALE_SETTINGS`].
+fn may_remove_pods(settings: &ResourceSettings, paths: [&str; 2]) -> bool {
+    let old = paths.map(|path| settings.prior(path));
+    let new = paths.map(|path| settings.planned(path));
     if old == new && !new.iter().flatten().any(Setting::is_undetermined) {
         return false;
     }
