@@ -2,7 +2,7 @@
 
 use super::inferred::{ComparedPair, NamedComparison};
 use super::verdict::predictions;
-use crate::pair::review::{ExtraInputs, ReviewedPair, input_types, is_for_list};
+use crate::pair::review::{ExtraInputs, ReviewedPair, input_types, is_for_list, matched_forcing_rules};
 use crate::providers::facts::kubernetes::is_live_object;
 use crate::providers::kubernetes::PairingObstacle;
 use crate::providers::kubernetes::helm::data_of_deleted_hook;
@@ -47,9 +47,10 @@ pub fn with_objects(
     let of_all = ReportSecrets::of_parts(vec![of_objects.clone()], whole.secrets().known().clone());
     let secrets = if is_stream { &of_objects } else { &of_all };
 
+    let matched = matched_forcing_rules(&reviewed);
     let mut listed = Vec::new();
     for (position, (object, pair)) in objects.iter().zip(reviewed).enumerate() {
-        let pair = ComparedPair::new(pair.with_secrets(secrets), Vec::new());
+        let pair = ComparedPair::new(pair.with_secrets(secrets).with_matched_rules(&matched), Vec::new());
         if !is_stream || differs(&pair) {
             listed.push(NamedComparison { name: object.name.clone(), position, pair: Rc::new(pair) });
         }

@@ -86,7 +86,7 @@ fn is_in_stray(key: &str, documents: &Documents) -> bool {
 }
 
 /// Whether a rule that matches nothing in these documents is used by another part of their streams, or is only a copy.
-/// An object is judged alone, so that a rule without its quotes stops the gate of its stream too.
+/// An object is judged alone, so that a mistaken rule stops the gate of its stream too.
 pub fn is_used_in_stream(rule: &Rule, rules: &Rules, documents: &Documents) -> bool {
     let is_copy = rule.span == Span::default();
     match documents.stream {
