@@ -39,7 +39,7 @@ export const typeNames = (resources: readonly { type: string }[]): string[] => [
 export function tableName(address: string): string | undefined {
   const [, types, name] = /^(.+?)::(.+)$/s.exec(shortAddress(address)) ?? [];
   if (types === undefined) return undefined;
-  return `${tableType(types.slice(types.lastIndexOf("$") + 1))} ${name}`;
+  return `${tableType(ownType(types))} ${name}`;
 }
 
 /** Reduces `Vpc8378EB38 [Shop/Vpc/Resource]` to its construct path, `Shop/Vpc`. Other names stay as they are. */
@@ -50,7 +50,7 @@ export const isUrn = (address: string): boolean => address.startsWith("urn:pulum
 /** The type in a URN or in a dotted address. */
 export function typeIn(address: string): string {
   const { module, name } = addressParts(address);
-  return isUrn(address) ? module.slice(module.lastIndexOf("$") + 1) : name.replace(/\..*/s, "");
+  return isUrn(address) ? ownType(module) : name.replace(/\..*/s, "");
 }
 
 /** Splits an address into its name and its modules, or the type of a URN. */
@@ -62,6 +62,17 @@ export function addressParts(address: string): { module: string; name: string } 
   }
   const module = modulesOf(address);
   return { module, name: module === "" ? address : address.slice(module.length + 1) };
+}
+
+/** The last of the types in a URN: `a:b:C$a:b:D` → `a:b:D`. */
+export const ownType = (types: string): string => types.slice(types.lastIndexOf("$") + 1);
+
+/** The types of a URN's ancestors as their own URNs have them, nearest first: `A$B$C` → `A$B` and `A`. Empty for any other address. */
+export function enclosingTypes(address: string): string[] {
+  if (!isUrn(address)) return [];
+
+  const [qualified = ""] = shortAddress(address).split("::");
+  return Array.from(qualified.matchAll(/\$/g), ({ index }) => qualified.slice(0, index)).reverse();
 }
 
 /** Maps a path in an attribute that includes provider defaults to the configured attribute. */

@@ -1,6 +1,7 @@
-//! Tells the objects of two plans apart, by digests of their identifiers.
+//! Tells the objects of two plans apart, by digests of their identifiers, and places a resource among its components.
 
 use super::comparison::{Comparison, ReviewedContent};
+use crate::providers::stateful::ResourceType;
 
 impl Comparison {
     /// Returns a short digest of the prior object's ARN, link, UID or ID, unless that is redacted.
@@ -26,5 +27,21 @@ impl Comparison {
             }
         });
         found
+    }
+
+    /// Returns the URN of a resource's parent without redaction. It must never be displayed.
+    pub fn parent_urn(&self, resource: u32) -> Option<String> {
+        let mut found = None;
+        self.read_plan(resource, |plan, id| {
+            found = plan.change(id).and_then(|change| change.pulumi.parent.clone());
+        });
+        found
+    }
+
+    /// Whether the data-loss catalog knows a resource's type, which is then no component's.
+    pub fn has_known_type(&self, resource: u32) -> bool {
+        self.read_plan(resource, |plan, id| {
+            plan.change(id).is_some_and(|change| ResourceType::get(change.tool, &change.r#type).is_known())
+        })
     }
 }

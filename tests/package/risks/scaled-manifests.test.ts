@@ -31,7 +31,12 @@ test.each<[string, old: object, now: object, result: string]>([
   ["more replicas", { replicas: 1 }, { replicas: 3 }, "passed"],
   ["another edit", { replicas: 3 }, { replicas: 3, minReadySeconds: 5 }, "passed"],
   ["retained claims", { replicas: 3 }, { replicas: 1, persistentVolumeClaimRetentionPolicy: {} }, "passed"],
-  ["no claims", { replicas: 3, volumeClaimTemplates: [] }, { replicas: 1, volumeClaimTemplates: [] }, "passed"],
+  [
+    "no claims",
+    { replicas: 3, volumeClaimTemplates: [] },
+    { replicas: 1, volumeClaimTemplates: [] },
+    "passed",
+  ],
 ])("%s", (_, old, now, result) => {
   expect(resultOf(planned(managed(old), managed(now)))).toBe(result);
 });
