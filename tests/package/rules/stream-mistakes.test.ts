@@ -8,7 +8,12 @@ import { crane, horn, object } from "../../support/manifests.js";
 const custom = (title: string, spec: object) => object(title, { apiVersion: "example.com/v1", spec });
 
 const database = (value: string) =>
-  custom("Database orders", { version: 16, region: value, disks: [{ type: value }], config: `{"a": "${value}"}` });
+  custom("Database orders", {
+    version: 16,
+    region: value,
+    disks: [{ type: value }],
+    config: `{"a": "${value}"}`,
+  });
 
 const rulesWith = (pattern: string, type: string) =>
   JSON.stringify({ [type]: { "spec.version": "immutable", [pattern]: "immutable" } });
