@@ -6,7 +6,7 @@ import { resourcesOf } from "../model/resources.js";
 import { addressParts, enclosingTypes, isUrn, shortAddress } from "../text/names.js";
 
 /** A component, or any other parent but the stack. */
-export interface Ancestor {
+export interface PulumiAncestor {
   /** The start of its URN, which names the stack and the project. */
   prefix: string;
   /** Its type after those of its own ancestors, as in its URN. */
@@ -16,7 +16,7 @@ export interface Ancestor {
 }
 
 /** Returns a function that lists the ancestors of a resource, nearest first. */
-export function ancestorsIn(report: Report): (resource: Resource) => Ancestor[] {
+export function ancestorsIn(report: Report): (resource: Resource) => PulumiAncestor[] {
   const addressOf = (resource: Resource) => realAddresses(resource, report).address;
   let listed: Map<string | undefined, Resource> | undefined;
 
@@ -24,7 +24,7 @@ export function ancestorsIn(report: Report): (resource: Resource) => Ancestor[] 
     const address = addressOf(resource);
     const prefix = address.slice(0, -shortAddress(address).length);
 
-    const ancestors: Ancestor[] = [];
+    const ancestors: PulumiAncestor[] = [];
     let child: Resource | undefined = resource;
     for (const types of enclosingTypes(address)) {
       const urn: string | undefined = child && parentUrn(child, report);
@@ -37,6 +37,6 @@ export function ancestorsIn(report: Report): (resource: Resource) => Ancestor[] 
   };
 }
 
-/** The types in the URNs of some resources, as in {@link Ancestor.types}. */
+/** The types in the URNs of some resources, as in {@link PulumiAncestor.types}. */
 export const listedTypes = (resources: readonly Resource[]): Set<string> =>
   new Set(resources.flatMap(({ address }) => (isUrn(address) ? addressParts(address).module : [])));

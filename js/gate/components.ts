@@ -11,7 +11,7 @@ import type { GateReason } from "../model/gate.js";
 import type { Report, Resource } from "../model/report.js";
 import { resourcesOf } from "../model/resources.js";
 import { enclosingTypes, isPulumiResource, isUrn, tableName } from "../text/names.js";
-import { type Ancestor, ancestorsIn, listedTypes } from "./ancestors.js";
+import { ancestorsIn, listedTypes, type PulumiAncestor } from "./ancestors.js";
 import { type GateRequest, reason } from "./obstacles.js";
 import { onlyMatcher, pulumiNameMatcher, type ResourceTest } from "./patterns.js";
 
@@ -59,7 +59,7 @@ function possibleContents(pattern: string, resources: readonly Resource[], repor
   // A component often passes its name on to a child, so such a match does not rule out the parent.
   const parentsOfMatched = new Set(matched.map(({ address }) => enclosingTypes(address)[0]));
   const isNamed = pulumiNameMatcher(pattern);
-  const mayBeMeant = ({ types, prefix }: Ancestor) =>
+  const mayBeMeant = ({ types, prefix }: PulumiAncestor) =>
     (matched.length === 0 || parentsOfMatched.has(types)) &&
     isNamed(`${prefix}${types}::${pattern.replace(BEFORE_NAME, "")}`);
 
@@ -73,7 +73,7 @@ function possibleContents(pattern: string, resources: readonly Resource[], repor
 function unnamedAncestors(
   resources: readonly Resource[],
   report: Report,
-): (resource: Resource) => Ancestor[] {
+): (resource: Resource) => PulumiAncestor[] {
   const hasUnchanged = resources.some((each) => happensTo(each).action === "no-op");
   const named = listedTypes(hasUnchanged ? resources : []);
   const ancestorsOf = ancestorsIn(report);
