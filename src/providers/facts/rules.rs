@@ -28,10 +28,16 @@ pub struct SchemaRules {
     pub omitted_from_sets: Vec<Path>,
 }
 
-/// Writes the rules for the attributes at `root`. `documents` starts with the old one.
+/// Writes the rules for the attributes at `root`. `documents` are the old one, the new one and any remote one.
 pub fn schema_rules(facts: &TypeFacts, root: &Path, documents: &[&Document]) -> SchemaRules {
-    let mut writer =
-        RuleWriter { facts, old: documents[0], depth: root.0.len(), written: SchemaRules::default() };
+    let mut writer = RuleWriter {
+        facts,
+        old: documents[0],
+        new: documents[1],
+        prior: documents.get(2).unwrap_or(&documents[0]),
+        depth: root.0.len(),
+        written: SchemaRules::default(),
+    };
     writer.block(&facts.root, &root.0, &values_at(documents, root));
     writer.written
 }
@@ -64,6 +70,9 @@ fn members<'d>(values: &[Cursor<'d>]) -> BTreeMap<String, Vec<Cursor<'d>>> {
 struct RuleWriter<'f> {
     facts: &'f TypeFacts,
     old: &'f Document,
+    new: &'f Document,
+    /// What the change starts from: the remote state, or else Old.
+    prior: &'f Document,
     /// The length of the path to the resource's attributes.
     depth: usize,
     written: SchemaRules,
@@ -127,7 +136,7 @@ impl RuleWriter<'_> {
         let may_be_defaulted = self.facts.is_bridged && blocks.iter().any(|block| block.has(DEFAULTS));
         may_be_defaulted
             || default_in(self.facts, attribute, blocks) != default_in(self.facts, attribute, &[])
-            || is_forced_by_sibling(attribute, blocks, self.old)
+            || is_forced_by_sibling(attribute, blocks, self.prior)
             || container_normalizer(attribute, blocks, &[]).is_some()
     }
 
@@ -237,7 +246,7 @@ impl RuleWriter<'_> {
     fn cost(&self, attribute: &Attribute, blocks: &[Cursor]) -> Option<Term> {
         let is_forcing = attribute.is(Trait::Forcing)
             || attribute.is(Trait::ForcingLength)
-            || is_forced_by_sibling(attribute, blocks, self.old);
+            || is_forced_by_sibling(attribute, blocks, self.prior);
         let cost = if is_forcing {
             Some(Cost::Immutable)
         } else {
@@ -258,10 +267,10 @@ impl RuleWriter<'_> {
             return false;
         }
 
-        let in_old = values.iter().filter(|value| value.is_in(self.old) && !value.is_zero()).count();
+        let in_old = values.iter().filter(|value| value.is_in(self.prior) && !value.is_zero()).count();
         let in_new =
-            values.iter().filter(|value| !value.is_in(self.old) && value.kind() != NodeKind::Null).count();
-        let new_blocks = blocks.iter().filter(|block| !block.is_in(self.old)).count();
+            values.iter().filter(|value| value.is_in(self.new) && value.kind() != NodeKind::Null).count();
+        let new_blocks = blocks.iter().filter(|block| block.is_in(self.new)).count();
         if in_new >= in_old.min(new_blocks) {
             return false;
         }

@@ -23,7 +23,8 @@ pub use kinds::{built_in_kind, has_mutable_spec, is_cluster_scoped, is_custom_ty
 pub use live_values::LiveOrigin;
 use live_values::{KeyedList, LiveOnlyValues};
 pub use metadata::{added_namespace, is_autonamed, namespace_of};
-use resource_diff::rules::{EqualityWord, Rules, Scope, Term, Word};
+use resource_diff::normalize::base64_encoded;
+use resource_diff::rules::{EqualityWord, Rules, STEPS, Scope, Term, Word};
 use resource_diff::syntax::cursor::Cursor;
 pub use selector::unmatched_labels;
 use std::collections::BTreeMap;
@@ -83,25 +84,26 @@ pub fn object_facts(
     }
 
     let manifest = value_at(documents[1], root);
-    let written_for = |live: &Document| {
+    let written_for = |live: &Document, role: LiveRole| {
         let mut writer = ObjectRules {
             path: root.clone(),
             rules: Vec::new(),
-            is_two_way: documents.len() == 2,
+            role,
+            kept_by_apply: Vec::new(),
             live_values: LiveOnlyValues::default(),
         };
         writer.object(facts, Field { live: value_at(live, root), manifest });
         writer
     };
 
-    let ObjectRules { mut rules, live_values, .. } = written_for(documents[0]);
+    let role = if documents.len() == 2 { LiveRole::Old } else { LiveRole::OldBesideRemote };
+    let ObjectRules { mut rules, live_values, .. } = written_for(documents[0], role);
     if let Some(remote) = documents.get(2) {
-        // A rule applies to both Old and Remote. Keep one that was written for either only if the other has
-        // no value at that path or needs a rule there too, so that it hides no real value.
-        let mut others = written_for(remote).rules;
-        others.retain(|(path, _)| value_at(documents[0], path).is_none() || has_rule(&rules, path));
-        rules.retain(|(path, _)| value_at(remote, path).is_none() && !has_rule(&others, path));
-        rules.append(&mut others);
+        rules = rules_for_both(
+            rules,
+            written_for(remote, LiveRole::Remote),
+            [documents[0], documents[1], remote],
+        );
     }
 
     for KeyedList { path, key } in live_values.keyed_lists.values() {
@@ -111,6 +113,25 @@ pub fn object_facts(
         }
     }
     ObjectFacts { rules, origins: live_values.origins }
+}
+
+/// A rule applies to both Old and Remote. Keeps one that was written for either only if it hides no real value of the other:
+/// that has none at the path, needs the same rule, or has the value of New.
+fn rules_for_both(
+    mut for_old: Vec<(Path, Vec<Term>)>,
+    ObjectRules { rules: mut for_remote, kept_by_apply, .. }: ObjectRules,
+    [old, new, remote]: [&Document; 3],
+) -> Vec<(Path, Vec<Term>)> {
+    let is_edited = |path: &Path| {
+        value_at(old, path).is_some_and(|value| Some(value.json()) != value_at(new, path).map(Cursor::json))
+    };
+    for_remote.retain(|rule| !is_edited(&rule.0) || for_old.contains(rule));
+    for_old.retain(|rule| {
+        is_edited(&rule.0) && value_at(remote, &rule.0).is_none() && !for_remote.contains(rule)
+    });
+
+    let never_set = kept_by_apply.into_iter().filter(|path| value_at(old, path).is_none());
+    for_old.into_iter().chain(for_remote).chain(never_set.map(|path| (path, terms(ADDED)))).collect()
 }
 
 /// Evaluates the conditions of a kind that are not in the table. `old` and `new` are the objects at `root`.
@@ -147,8 +168,8 @@ fn selects_by_index(rules: &Rules, Path(list): &Path) -> bool {
     })
 }
 
-fn has_rule(rules: &[(Path, Vec<Term>)], path: &Path) -> bool {
-    rules.iter().any(|(other, _)| other == path)
+fn terms(words: &[&str]) -> Vec<Term> {
+    words.iter().filter_map(|word| Term::parse(word).ok()).collect()
 }
 
 fn value_at<'d>(document: &'d Document, path: &Path) -> Option<Cursor<'d>> {
@@ -159,12 +180,21 @@ fn value_at<'d>(document: &'d Document, path: &Path) -> Option<Cursor<'d>> {
     })
 }
 
+/// The document that the manifest is compared with. A remote state is compared by position, and leaves nothing open.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum LiveRole {
+    Old,
+    OldBesideRemote,
+    Remote,
+}
+
 struct ObjectRules {
     /// The path of the field that is being visited.
     path: Path,
     rules: Vec<(Path, Vec<Term>)>,
-    /// A remote state is compared by position, and leaves nothing open.
-    is_two_way: bool,
+    role: LiveRole,
+    /// The keys that only the remote state has. An apply keeps them, unless Old has them too.
+    kept_by_apply: Vec<Path>,
     live_values: LiveOnlyValues,
 }
 
@@ -195,8 +225,11 @@ impl ObjectRules {
 
         let is_only_old_live =
             object.live.is_some_and(is_live_object) && !object.manifest.is_some_and(is_live_object);
-        if self.is_two_way && is_only_old_live {
-            self.live_values = LiveOnlyValues::find(object, added, !lacks_schema(facts));
+        let live_values = || LiveOnlyValues::find(object, added, !lacks_schema(facts));
+        match self.role {
+            LiveRole::Old if is_only_old_live => self.live_values = live_values(),
+            LiveRole::Remote if is_only_old_live => self.find_kept(&live_values(), object),
+            _ => {}
         }
 
         // The type implies `apiVersion` and `kind`, so it is no change if only one side has them.
@@ -204,6 +237,11 @@ impl ObjectRules {
             if object.key(name).is_live() != object.key(name).is_set() {
                 self.add_at(name, &["computed", "write-only"]);
             }
+        }
+
+        // Without a remote state, alignment has already moved these keys.
+        if self.role == LiveRole::Remote && kind == "Secret" && stores_string_data(object) {
+            self.add_at("stringData", &["write-only"]);
         }
 
         self.allocated(kind, object);
@@ -231,7 +269,9 @@ impl ObjectRules {
             facts.root.child("metadata").is_some_and(|metadata| metadata.child("namespace").is_none());
         if lacks_namespace {
             self.add_at("metadata.namespace", &["write-only"]);
-        } else if is_cluster_scoped(new) || (self.is_two_way && added_namespace(old, new).is_some()) {
+        } else if is_cluster_scoped(new)
+            || (self.role == LiveRole::Old && added_namespace(old, new).is_some())
+        {
             self.add_at("metadata.namespace", &["mutable"]);
         }
     }
@@ -286,6 +326,27 @@ impl ObjectRules {
         }
         for (step, element) in field.steps(self.live_values.key_of(field)) {
             self.below(step, &mut |writer| writer.added(added, element));
+        }
+    }
+
+    /// Lists each key that only the live object has, and that no earlier apply is known to have set.
+    fn find_kept(&mut self, live_values: &LiveOnlyValues, field: Field) {
+        let (Some(live), Some(manifest)) = (field.live, field.manifest) else { return };
+        if self.path.0.len() >= STEPS {
+            return;
+        }
+
+        for (key, value) in live.members() {
+            let origin = live_values.origins.get(&value.span().start);
+            let member = Field { live: Some(value), manifest: manifest.get(&key) };
+            if member.manifest.is_some() {
+                self.below(Step::Key(key), &mut |writer| writer.find_kept(live_values, member));
+            } else if origin.is_some_and(|origin| *origin != LiveOrigin::Applied) {
+                self.below(Step::Key(key), &mut |writer| writer.kept_by_apply.push(writer.path.clone()));
+            }
+        }
+        for (step, element) in field.steps(None) {
+            self.below(step, &mut |writer| writer.find_kept(live_values, element));
         }
     }
 
@@ -358,9 +419,17 @@ impl ObjectRules {
     }
 
     fn add(&mut self, words: &[&str]) {
-        self.rules
-            .push((self.path.clone(), words.iter().filter_map(|word| Term::parse(word).ok()).collect()));
+        self.rules.push((self.path.clone(), terms(words)));
     }
+}
+
+/// Whether a live Secret has all of the manifest's `stringData` in `data`, as Base64.
+fn stores_string_data(secret: Field) -> bool {
+    let Some(written) = secret.key("stringData").manifest else { return false };
+    written.members().all(|(key, value)| {
+        let stored = secret.key("data").key(&key).live.and_then(Cursor::text);
+        value.text().is_some_and(|text| stored == Some(base64_encoded(text.as_bytes())))
+    })
 }
 
 fn is_all_added(added: &AddedValues, value: Cursor) -> bool {
