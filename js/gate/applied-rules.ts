@@ -3,6 +3,12 @@
 //   As written   With the rules applied   Result
 //   stops        passes                   It stops, and a warning names the option.
 //   passes       stops                    Undecided, if the option was omitted. `update` would miss a replacement that the rules make an update.
+//
+// No input shows whether a provider applies the rules, so the gate cannot know which decision is the true one. It gates the one as
+// written, and uses the other only to warn or to withhold a pass. The price is a second comparison of the documents. That is skipped
+// for a passing gate whose verdict does not depend on the option. Where provider facts apply, the option has no effect, so
+// `missesUpdate` approximates the second decision by the verdict after normalizing. That one also counts suggested rules, and so may
+// stop a gate that the user's rules alone would pass.
 
 import { dependsOnOmittedOption, optionsOf } from "../bridge/source.js";
 import type { GateWarning } from "../model/gate.js";

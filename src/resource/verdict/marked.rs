@@ -6,6 +6,11 @@
 //! tags.*: mutable                               adding `tags` whole
 //! disks: keyed(name), disks[*].name: mutable    adding a disk           the size of a disk
 //! ```
+//!
+//! The exact question is whether the user has thought about this change, which no input shows. So this asks whether one of
+//! their cost rules reaches every value in it. Taking a single `mutable` to mean that all other keys update in place would be
+//! simpler, but would pass a gate on a key that nobody has classified. The price is false alarms: the verdict stays UPDATE
+//! OR REPLACE until each changed key has a rule. An empty container has no value to test, so any cost rule below it settles it.
 
 use super::resource::ResourceDecision;
 use crate::schema::{Classification, SettledBy};
