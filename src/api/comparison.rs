@@ -1,9 +1,10 @@
 //! A comparison retains its input to compute details lazily and to reevaluate with other rules.
 
-use crate::pair::ComparedPair;
+use crate::model::Section;
+use crate::pair::{ComparedPair, logged_verdict};
 use crate::plan::{PlanAdvice, PlanSet};
 use crate::resource::{Documents, ReviewedResource};
-use crate::schema::{Diagnostic, Report};
+use crate::schema::{Diagnostic, Format, Report, Resource};
 use crate::secrets::{Redact, Redacted, Redaction, ReportSecrets};
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
@@ -62,4 +63,19 @@ impl Comparison {
 /// A derived comparison redacts its own secrets.
 impl Redact for Comparison {
     fn redact(&mut self, _: &Redaction) {}
+}
+
+/// The resources of plans in order. A diff log states no action, so its verdict is the printed one, as for two documents.
+pub(super) fn reported_resources(
+    plans: &PlanSet,
+    format: Format,
+) -> impl Iterator<Item = (Section, Resource)> {
+    plans.resources().map(move |(section, mut resource)| {
+        if format == Format::DiffLog
+            && let Some(reviewed) = plans.locate(resource.id).and_then(|(plan, id)| plan.resource(id))
+        {
+            resource.verdict = logged_verdict(&reviewed);
+        }
+        (section, resource)
+    })
 }

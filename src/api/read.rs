@@ -1,6 +1,6 @@
 //! Reads input into a comparison. Unreadable input gives a refused report.
 
-use super::comparison::{Comparison, ReviewedContent};
+use super::comparison::{Comparison, ReviewedContent, reported_resources};
 use crate::api::rule_sets::check_rules;
 use crate::model::Plan;
 use crate::pair::{ComparedPair, ExtraInputs, reported_verdict, with_objects};
@@ -377,7 +377,12 @@ impl Comparison {
     }
 
     fn of_set(plans: PlanSet) -> Comparison {
-        let (report, secrets) = (plans.overview(), plans.secret_texts().into());
+        let (mut report, secrets) = (plans.overview(), plans.secret_texts().into());
+        if report.format == Format::DiffLog {
+            let resources: Vec<Resource> =
+                reported_resources(&plans, report.format).map(|(_, each)| each).collect();
+            report.summary = summary(&Vec::from_iter(&resources));
+        }
         Comparison::with(report, ReviewedContent::Plan(Box::new(plans)), secrets)
     }
 }

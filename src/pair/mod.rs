@@ -14,8 +14,8 @@ mod fix;
 mod review;
 
 pub use conclusion::{
-    ComparedPair, PairDifferences, StreamPairing, add_effects, differences_of, predict, reported_verdict,
-    stream_pairing, stream_reasons, with_objects,
+    ComparedPair, PairDifferences, StreamPairing, add_effects, differences_of, logged_verdict, predict,
+    reported_verdict, stream_pairing, stream_reasons, with_objects,
 };
 pub use fix::{corrected_new, data_at_stake, fix, reading, unsafe_removals};
 pub use review::{ExtraInputs, GeneratorRules, PairKeys, coverage};

@@ -1,5 +1,8 @@
 //! The keys that Pulumi adds to a resource's properties for its own use.
 
+use crate::rules::Rules;
+use json_diff::path::Step;
+
 /// Lists the keys of an object that the provider filled in.
 pub const DEFAULTS: &str = "__defaults";
 
@@ -16,9 +19,18 @@ pub(crate) fn is_record(key: &str) -> bool {
     key == DEFAULTS || key == INTERNAL
 }
 
-/// Whether Pulumi adds a key to the inputs. Unlike a record, a dynamic provider's code is compared by default.
+/// The keys that Pulumi adds to the inputs. Unlike a record, a dynamic provider's code is compared by default.
+pub const ENGINE_KEYS: [&str; 3] = [DEFAULTS, INTERNAL, PROVIDER_CODE];
+
 pub fn is_engine_key(key: &str) -> bool {
-    is_record(key) || key == PROVIDER_CODE
+    ENGINE_KEYS.contains(&key)
+}
+
+/// Whether a tool that applies the rules ignores a top-level key: it is Pulumi's own, and no rule names it. Otherwise,
+/// `"*": "immutable"` would replace every resource when its provider's code changes.
+pub fn is_ignored_engine_key(rules: &Rules, key: &str) -> bool {
+    let mut first_steps = rules.rules().iter().filter_map(|rule| rule.pattern.0.first());
+    is_engine_key(key) && !first_steps.any(|step| matches!(step, Step::Key(name) if name == key))
 }
 
 /// Whether Pulumi adds a key to the inputs or the outputs.

@@ -2,10 +2,12 @@
 //! decision. The result is plain data; `explain` and `review` add the messages.
 //!
 //! - `resource` compares old and new, and `three_way` adds the remote state.
+//! - `as_written` decides again without the user's normalizers.
 //! - `plan_metadata` has the plan's metadata, and `plan_mismatch` finds where it contradicts the values.
 //! - `entries` has what is particular to an entry of a tool's own list.
 //! - `rule_selection` selects the rules for a resource, by its `rule_names`. Two documents have a `rule_subject`.
 
+mod as_written;
 mod documents;
 mod entries;
 mod marked;
@@ -20,6 +22,7 @@ mod secret_keys;
 mod three_way;
 mod undisplayed;
 
+pub use as_written::AsWritten;
 pub use documents::{Documents, EarlierSecrets, limits};
 pub use marked::{is_marked, is_marked_path, is_seen};
 pub use plan_metadata::{NewIs, PlanMetadata, PlanMismatch, UPSTREAM_REASONS, Upstream};

@@ -16,6 +16,7 @@ import {
 } from "whyreplace";
 import { toHtml } from "whyreplace/html";
 import { facts } from "whyreplace/provider-facts";
+import { actionRank } from "#package/model/verdict.js";
 import { readReport } from "#package/saved/index.js";
 import { randomResource } from "../../support/random-resources.js";
 import { scaled } from "../../support/sampling.js";
@@ -158,8 +159,17 @@ test.each([false, true])(
 
         const { verdict, conclusion } = report;
         const context = JSON.stringify({ old, now, rules });
-        if (conclusion.expected.action === "replace") {
-          expect(verdict.action, context).toBe("replace");
+        const { action, atLeast } = conclusion.expected;
+        expect(actionRank(verdict.action), context).toBeGreaterThanOrEqual(actionRank(action));
+        if (action !== "no-op") expect(verdict.changes, context).toBe(true);
+        if (verdict.certainty === "definite") expect(atLeast, context).toBe(action);
+        if (action === "replace") {
+          expect(verdict.replaces, context).not.toEqual([]);
+          expect(verdict.changesId, context).toBe(false);
+          expect(
+            verdict.detailedDiff.map(({ kind }) => kind),
+            context,
+          ).toContainEqual(expect.stringMatching(/-replace$/));
           expect(gated(report, "replace")[0], context).not.toBe("passed");
         }
         if (conclusion.expected.verdict === "update-or-replace")

@@ -7,6 +7,7 @@ import { compare } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
 import {
   check,
+  edited,
   judgeWith,
   nameOf,
   type Observation,
@@ -46,5 +47,24 @@ test.each(observations.map((one) => [nameOf(one.manifest), one] as const))(
   (_, observation) => {
     const { equality, edits, removals } = check(observation, judge);
     expect([...equality, ...edits, ...removals].filter(({ isRight }) => !isRight)).toEqual([]);
+  },
+);
+
+test.each(observations.map((one) => [nameOf(one.manifest), one] as const))(
+  "%s is unchanged beside its live object, which hides no edit and no drift",
+  (_, observation) => {
+    const { manifest, live, edits = [] } = observation;
+    const besideLive = judgeWith((old, now) => compare(old, now, { facts, remote: live }));
+    const checked = check(observation, (_, now) => besideLive(manifest, now));
+    const wrong = [...checked.edits, ...checked.removals].filter(({ isRight }) => !isRight);
+    expect(besideLive(manifest, manifest).verdict).toBe("no-op");
+    expect.soft(wrong).toEqual([]);
+
+    // If Old has the edit too, the live object has drifted from it.
+    for (const { path, value, answer } of edits.filter(({ answer }) => answer !== "invalid")) {
+      const now = edited(manifest, path, value);
+      const { verdict, open } = judge(live, now);
+      if (open.length === 0) expect.soft(besideLive(now, now).verdict, `${path} (${answer})`).toBe(verdict);
+    }
   },
 );

@@ -98,7 +98,7 @@ impl<'d> ThreeWayReader<'d> {
         Finding {
             action: Some(decision.action),
             reason: decision.reason.clone(),
-            settled_by: (decision.action == FieldAction::Skip).then(|| settlement(decision)),
+            settled_by: (decision.action == FieldAction::Skip).then(|| settlement(difference, decision)),
             old,
             new,
             remote,
@@ -199,14 +199,16 @@ fn cause(
     }
 }
 
-fn settlement(decision: &PolicyDecision) -> Settlement {
+fn settlement(difference: &JoinedDifference, decision: &PolicyDecision) -> Settlement {
     let kind = match decision.step {
         PolicyStep::AlreadySet | PolicyStep::Empty => SettledBy::BuiltIn,
         PolicyStep::SameByWords => SettledBy::Rule,
         PolicyStep::Override | PolicyStep::Reset => SettledBy::Option,
         _ => SettledBy::Scope,
     };
-    Settlement { kind, text: decision.reason.clone().unwrap_or_default(), source: None, server_set: None }
+    let is_by_rule = matches!(kind, SettledBy::Rule | SettledBy::Scope);
+    let source = difference.settled_by_facts.as_deref().filter(|_| is_by_rule).map(str::to_owned);
+    Settlement { kind, text: decision.reason.clone().unwrap_or_default(), source, server_set: None }
 }
 
 /// The message of a three-way finding: its three values, and the reason for the decision.

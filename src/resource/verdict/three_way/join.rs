@@ -22,6 +22,7 @@
 //! Invariants: both comparisons use the same rules and the same new values, and `join` returns each path once.
 
 use crate::model::{node_at, node_at_steps};
+use crate::resource::verdict::resource::fact_source;
 use crate::schema::{Classification, SettledBy};
 use json_diff::diff::{DocumentRefs, NodePair, PairId, PathId};
 use json_diff::json::{Document, NodeId, NodeKind};
@@ -50,6 +51,8 @@ pub struct JoinedDifference {
     pub is_drift: bool,
     /// The keywords that make remote and new equal, or their stated reason.
     pub same_by_words: Option<String>,
+    /// The source of the provider facts by which the tool sees no change here.
+    pub settled_by_facts: Option<Rc<str>>,
     /// Its path and classification in old versus new, and in remote versus new.
     pub found: [Option<(PathId, Classification)>; 2],
     /// An option resets new to old there.
@@ -84,6 +87,7 @@ impl JoinedDifference {
             new: Rc::clone(&self.new),
             remote: self.remote.clone(),
             same_by_words: None,
+            settled_by_facts: None,
             rules: Rc::clone(&self.rules),
             covering: self.covering.clone(),
             ..*self
@@ -106,6 +110,10 @@ impl JoinedDifference {
     /// The first of them for which `is_wanted` holds.
     pub fn rule_that(&self, word: Word, is_wanted: fn(&Term) -> bool) -> Option<&Term> {
         self.rules(word).find(|term| is_wanted(term))
+    }
+
+    pub fn has_provider_facts(&self) -> bool {
+        fact_source(&self.rules).is_some()
     }
 
     /// The API never returns it.
@@ -165,7 +173,7 @@ pub fn join(local: &Differences, drift: Option<&Differences>) -> Vec<JoinedDiffe
         rules: local.rules(),
     };
     let by_program = differences(local);
-    let by_service = drift.map_or_default(differences);
+    let by_service = drift.map_or_default(differences_and_orders);
     let drift_by_path: BTreeMap<&Path, &PathDifference> =
         by_service.iter().map(|found| (&found.path, found)).gather();
     let local_paths: BTreeSet<&Path> = by_program.iter().map(|found| &found.path).gather();
@@ -219,10 +227,11 @@ pub fn at_path(local: &Differences, drift: Option<&Differences>, path: Path) -> 
         is_local: !by_program.is_empty(),
         is_drift: !by_service.is_empty(),
         same_by_words: words.filter(|words| !words.is_empty()).map(|words| words.join(", ")),
+        settled_by_facts: None,
         found: [strongest(&by_program), strongest(by_service)],
         is_reset: false,
         rules: Rc::clone(local.rules()),
-        covering: local.rules().covering(&path).into_iter().cloned().collect(),
+        covering: covering_rules(local.rules(), &path),
         path,
     }
 }
@@ -235,6 +244,8 @@ struct PathDifference {
     values: NodePair,
     /// Keywords that make them equal.
     words: Option<String>,
+    /// The source of the provider facts that equate or exclude all that differs there.
+    settled_by_facts: Option<Rc<str>>,
     classification: Classification,
 }
 
@@ -293,15 +304,37 @@ impl ThreeDocuments<'_> {
             is_local,
             is_drift,
             same_by_words: drift.and_then(|found| found.words.clone()),
+            settled_by_facts: settling_facts(local, drift),
             found: [local, drift].map(|found| found.map(|found| (found.id, found.classification))),
             is_reset: local
                 .or(drift)
                 .is_some_and(|found| found.classification == Classification::Ignored(SettledBy::Option)),
             rules: Rc::clone(self.rules),
-            covering: self.rules.covering(&path).into_iter().cloned().collect(),
+            covering: covering_rules(self.rules, &path),
             path,
         }
     }
+}
+
+/// If the service never returns a value, only Old shows whether it was edited.
+fn settling_facts(local: Option<&PathDifference>, drift: Option<&PathDifference>) -> Option<Rc<str>> {
+    let compared = drift.filter(|found| !matches!(found.classification, Classification::Ignored(_)));
+    compared.or(local).or(drift)?.settled_by_facts.clone()
+}
+
+/// Among provider facts, only the most specific cost counts: a `StatefulSet` has an immutable `spec`, and mutable `spec.replicas`.
+fn covering_rules(rules: &Rules, path: &Path) -> Vec<Rc<Rule>> {
+    let is_outranked_fact = |rule: &Rc<Rule>| {
+        rule.source.is_some() && rules.at(path).resolved.cost.is_none_or(|(_, own)| !Rc::ptr_eq(&own, rule))
+    };
+    let applicable = |rule: &Rc<Rule>| {
+        if is_outranked_fact(rule) {
+            rule.keeping(&|term| term.word.cost().is_none())
+        } else {
+            Rc::clone(rule)
+        }
+    };
+    rules.covering(path).into_iter().map(applicable).collect()
 }
 
 /// Whether two values are equal. One may be stored as a hash.
@@ -313,17 +346,52 @@ fn is_same_value(rules: &ResolvedRules, pair: DocumentRefs, old: NodeId, new: No
 
 /// The distinct paths at which two documents differ. A positional list whose length changes differs as a whole.
 fn differences(differences: &Differences) -> Vec<PathDifference> {
+    let listed = differences.all.iter().filter(|each| !is_rematched_container(differences, each));
+    merged(listed.filter_map(|each| path_difference(differences, each)).collect())
+}
+
+/// Also lists each container that a rule rematches, if nothing in it changes. A tool without that rule sees a change there.
+fn differences_and_orders(compared: &Differences) -> Vec<PathDifference> {
+    let mut all = differences(compared);
+    let changes = all.iter().filter(|found| found.classification.has_effect());
+    let changed: BTreeSet<Path> = changes.map(|found| found.path.clone()).gather();
+    let is_unchanged = |found: &PathDifference| {
+        changed.range(&found.path..).next().is_none_or(|inner| !inner.0.starts_with(&found.path.0))
+    };
+
+    let containers = compared.all.iter().filter(|each| is_rematched_container(compared, each));
+    all.extend(containers.filter_map(|each| path_difference(compared, each)).filter(is_unchanged));
+    merged(all)
+}
+
+/// Whether a rule finds two lists or maps the same, as when a keyed list is only reordered.
+fn is_rematched_container(
+    differences: &Differences,
+    Difference { site, classification, .. }: &Difference,
+) -> bool {
+    *classification == Classification::Same(SettledBy::Rule)
+        && site.kind == ChangeKind::Update
+        && differences.paths.pair_of(site.path) == PairId::MAIN
+        && differences.rule_state(site.path).resolved.equality.is_some()
+        && differences.are_containers(site.path)
+}
+
+/// Keeps the strongest difference at each path.
+fn merged(differences: Vec<PathDifference>) -> Vec<PathDifference> {
     let mut all: Vec<PathDifference> = Vec::new();
     let mut seen: BTreeMap<Path, usize> = BTreeMap::new();
-    for found in differences.all.iter().filter_map(|difference| path_difference(differences, difference)) {
+    for found in differences {
         let index = *seen.entry(found.path.clone()).or_insert(all.len());
-        match all.get_mut(index) {
-            None => all.push(found),
-            // The strongest difference at a path wins.
-            Some(first) if rank(found.classification) > rank(first.classification) => {
-                (first.classification, first.words) = (found.classification, found.words);
-            }
-            Some(_) => {}
+        let Some(first) = all.get_mut(index) else {
+            all.push(found);
+            continue;
+        };
+
+        if found.settled_by_facts.is_none() {
+            first.settled_by_facts = None;
+        }
+        if rank(found.classification) > rank(first.classification) {
+            (first.classification, first.words) = (found.classification, found.words);
         }
     }
     all
@@ -352,7 +420,7 @@ fn rank(classification: Classification) -> u8 {
 }
 
 /// Moves a two-way difference up to the path at which it is joined, such as the string that holds its embedded
-/// document. `None` if the values are the same without a rule, or are a list that was only reordered.
+/// document. `None` if the values are the same without a rule.
 fn path_difference(differences: &Differences, difference: &Difference) -> Option<PathDifference> {
     let site = difference.site;
     let pair = differences.paths.pair_of(site.path);
@@ -367,11 +435,6 @@ fn path_difference(differences: &Differences, difference: &Difference) -> Option
         Classification::Same(_) => return None,
         _ => None,
     };
-    // If a rule finds two lists the same, as when a keyed list is only reordered, report no difference.
-    let is_update = site.kind == ChangeKind::Update;
-    if words.is_some() && !is_inside && is_update && differences.are_containers(site.path) {
-        return None;
-    }
 
     let main = differences.pairs.pair(PairId::MAIN);
     let path = up_to_list(differences.paths.path(&differences.pairs, id), &main.old, &main.new);
@@ -384,8 +447,20 @@ fn path_difference(differences: &Differences, difference: &Difference) -> Option
         id,
         values: differences.paths.values(id),
         words,
+        settled_by_facts: settling_rule(differences, difference).and_then(|rule| rule.source.clone()),
         classification: difference.classification,
     })
+}
+
+fn settling_rule<'d>(differences: &'d Differences, difference: &Difference) -> Option<&'d Rc<Rule>> {
+    let resolved = &differences.rule_state(difference.site.path).resolved;
+    match difference.classification {
+        Classification::Same(SettledBy::Rule) => resolved.equality.as_ref(),
+        Classification::Computed | Classification::Ignored(SettledBy::Scope) => {
+            Some(&resolved.scope.as_ref()?.0)
+        }
+        _ => None,
+    }
 }
 
 /// The path, or that of the outermost list on it whose length differs.

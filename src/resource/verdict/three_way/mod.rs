@@ -5,7 +5,8 @@
 //! paths.
 //!
 //! To match the Databricks CLI, every rule that covers a path applies, not only the most specific one, and
-//! handwritten rules take precedence over `generated` ones.
+//! handwritten rules take precedence over `generated` ones. Provider facts describe other tools, so they mean what they
+//! do between two documents.
 
 pub mod join;
 mod nested_costs;
@@ -14,6 +15,7 @@ pub mod stated_changes;
 
 use super::documents::Documents;
 use super::option_path::option_path;
+use super::plan_metadata::PlanMetadata;
 use super::resource::ResourceDecision;
 use crate::schema::{
     Action, Classification, Counts, FieldAction, OldIs, Outcome, Override, SettledBy, ThreeWayPolicy, Verdict,
@@ -292,9 +294,24 @@ impl ThreeWay {
         Outcome::new(outcome.action, outcome.at_least, outcome.replaces)
     }
 
-    /// Derives the three-way verdict from the verdict on local changes.
-    pub fn verdict(&self, outcome: Outcome, local: Verdict) -> Verdict {
-        let Outcome { action, at_least, certainty, replaces } = outcome;
+    /// The differences in a value with sensitive keys are shown as one, but the policy must decide each key by its own rules.
+    /// `None` if there is no such value.
+    pub fn with_undisplayed_keys(&self, documents: &Documents, local: &ResourceDecision) -> Option<ThreeWay> {
+        if local.plan_metadata.undisplayed.is_empty() {
+            return None;
+        }
+
+        let metadata =
+            PlanMetadata { undisplayed: PatternSet::default(), ..PlanMetadata::clone(&local.plan_metadata) };
+        let rules = Rc::clone(local.sites.differences.rules());
+        let by_key = ResourceDecision::new(documents, rules, local.options.clone(), Rc::new(metadata));
+        Some(ThreeWay::new(documents, &by_key, Rc::clone(&self.remote)))
+    }
+
+    /// Derives the three-way verdict from the decision on local changes, and its verdict.
+    pub fn verdict(&self, documents: &Documents, decision: &ResourceDecision, local: Verdict) -> Verdict {
+        let Outcome { action, at_least, certainty, replaces } =
+            decision.at_least_minimum(self.outcome(documents));
         let most = self.strongest_action();
         Verdict {
             changes: action != Action::NoOp,

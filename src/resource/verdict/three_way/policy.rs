@@ -72,12 +72,22 @@ const LATEST: &[PolicyRule] = &[
     backend_default,
     same_by_words,
     missing_in_remote,
+    settled_by_facts,
     cost_unless_local,
 ];
 
 /// The earlier policy: an object with only defaults is a change, and so is a value that the API never returns.
-const EARLIER: &[PolicyRule] =
-    &[reset, already_set_earlier, empty, ignored, out_of_scope, backend_default_value, same_by_words, cost];
+const EARLIER: &[PolicyRule] = &[
+    reset,
+    already_set_earlier,
+    empty,
+    ignored,
+    out_of_scope,
+    backend_default_value,
+    same_by_words,
+    settled_by_facts,
+    cost,
+];
 
 /// Decides by the user's override, then the policy, then the plan, and defaults to an update. Returns `None` if
 /// the reason hides the difference.
@@ -152,7 +162,9 @@ fn empty(difference: &JoinedDifference) -> Option<PolicyDecision> {
     let is_empty = |(document, node): (&Document, Option<NodeId>)| {
         node.is_none_or(|node| is_zero_or_empty(document, node))
     };
-    difference.sides().into_iter().all(is_empty).then(|| skip(PolicyStep::Empty, "empty"))
+    // Other tools tell `false` from an unset value. Their facts say where they do not.
+    let is_unset = difference.sides().into_iter().all(is_empty) && !difference.has_provider_facts();
+    is_unset.then(|| skip(PolicyStep::Empty, "empty"))
 }
 
 /// Null, false, 0, and empty strings, lists and objects.
@@ -227,6 +239,10 @@ fn same_by_words(difference: &JoinedDifference) -> Option<PolicyDecision> {
 fn missing_in_remote(difference: &JoinedDifference) -> Option<PolicyDecision> {
     let is_missing = difference.is_write_only() && !difference.is_local;
     is_missing.then(|| skip(PolicyStep::MissingInRemote, "missing_in_remote"))
+}
+
+fn settled_by_facts(difference: &JoinedDifference) -> Option<PolicyDecision> {
+    difference.settled_by_facts.as_deref().map(|source| skip(PolicyStep::Ignored, source))
 }
 
 fn cost_unless_local(difference: &JoinedDifference) -> Option<PolicyDecision> {
