@@ -149,6 +149,8 @@ const isOwnName = (type, property) =>
 function isFreeForm(shape, definitions, depth = 0) {
   // Only a recursive definition of arbitrary values is this deep.
   if (depth > 10) return true;
+  // An object that can also be written as a string is a JSON document, even if cfn-lint describes its members.
+  if (["object", "string"].every((type) => shape.type?.includes(type))) return true;
   if (shape.properties || !/object|array/.test(String(shape.type ?? "object"))) return false;
   const inner = [
     definitions[shape.$ref?.split("/").pop() ?? ""],
