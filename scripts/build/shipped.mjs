@@ -4,6 +4,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { output, root } from "../process.mjs";
+import { versionsOf } from "../provider-facts/releases.mjs";
 import { TARGET } from "./toolchain.mjs";
 
 /** The npm packages that scripts are built with. A build that finds another one in a script fails: www/build/notices.ts. */
@@ -152,18 +153,17 @@ function schemaSources() {
 function providerSources() {
   const folder = join(root, "data", "providers");
   const sources = Object.values(JSON.parse(readFileSync(join(folder, "sources.json"), "utf8")));
-  return [
-    ...sources.filter((source) => source.package),
-    ...sources.flatMap(({ pulumi }) => pulumi ?? []),
-  ].map(({ package: name, version, license }) => ({
-    name,
-    version,
-    licence: license,
-    purl: name.startsWith("@")
-      ? `pkg:npm/${name.replace("@", "%40")}@${version}`
-      : `pkg:github/${name.includes("/") ? "" : "hashicorp/"}${name}@v${version}`,
-    folder,
-  }));
+  return [...sources.filter((source) => source.package), ...sources.flatMap(({ pulumi }) => pulumi ?? [])]
+    .flatMap((pin) => versionsOf(pin).map((version) => ({ ...pin, version })))
+    .map(({ package: name, version, license }) => ({
+      name,
+      version,
+      licence: license,
+      purl: name.startsWith("@")
+        ? `pkg:npm/${name.replace("@", "%40")}@${version}`
+        : `pkg:github/${name.includes("/") ? "" : "hashicorp/"}${name}@v${version}`,
+      folder,
+    }));
 }
 
 function cargo(command, ...args) {

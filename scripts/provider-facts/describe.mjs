@@ -1,5 +1,5 @@
 // @ts-check
-// Joins a type's declared schema and its behavior into a table row.
+// Joins a type's declared schema and its behavior into facts, and prunes those to a table row.
 
 import { correctionsFor } from "./corrections.mjs";
 import { comparisonOf } from "./keywords.mjs";
@@ -26,6 +26,8 @@ import { createNode, expandNode, sortByKey } from "./table.mjs";
  * @property {string | undefined} equal
  * @property {boolean} isLenient Whether the provider may ignore differences that `equal` does not.
  * @property {Fact[] | undefined} children
+ *
+ * @typedef {{ sdk: boolean, facts: Fact[] }} TypeFacts
  */
 
 /** A type is cut off above the level that would exceed this. Only unrolled recursive schemas are that large. */
@@ -85,13 +87,13 @@ function costOf(behavior, children) {
  * @param {Fact} fact
  * @returns {boolean}
  */
-const mayForce = ({ cost, children = [] }) => cost !== "" || children.some(mayForce);
+export const mayForce = ({ cost, children = [] }) => cost !== "" || children.some(mayForce);
 
 /**
  * @param {Fact} fact
  * @returns {boolean}
  */
-const holdsSecret = ({ sensitive, children = [] }) => sensitive || children.some(holdsSecret);
+export const holdsSecret = ({ sensitive, children = [] }) => sensitive || children.some(holdsSecret);
 
 /**
  * @param {Fact} fact
@@ -204,7 +206,7 @@ function toNode(fact, levels, isForced) {
  * @param {string} type
  * @param {Schema} schema
  * @param {import("./inspect.mjs").Inspected | undefined} inspected Undefined if the type could not be read.
- * @returns {import("./table.mjs").TypeRow}
+ * @returns {TypeFacts}
  */
 export function describeType(type, schema, inspected) {
   const context = { isUnread: !inspected, isReadOnly: false, isLenient: false, hashes: undefined };
@@ -212,9 +214,23 @@ export function describeType(type, schema, inspected) {
   const facts = collectFacts(schema, inspected?.behaviors, context)
     .filter(({ name }) => name !== "timeouts")
     .map((fact) => ({ ...fact, ...correct(fact) }));
+  return { sdk: Boolean(inspected?.sdk), facts };
+}
+
+/**
+ * @param {TypeFacts} type
+ * @returns {import("./table.mjs").TypeRow}
+ */
+function toRow({ sdk, facts }) {
   const levels = depthLimit(facts);
   return {
-    ...(inspected?.sdk && { sdk: true }),
+    ...(sdk && { sdk }),
     attributes: Object.fromEntries(facts.map((fact) => [fact.name, toNode(fact, levels, false)])),
   };
 }
+
+/**
+ * @param {Map<string, TypeFacts>} types
+ * @returns {Map<string, import("./table.mjs").TypeRow>}
+ */
+export const toRows = (types) => new Map([...types].map(([name, type]) => [name, toRow(type)]));

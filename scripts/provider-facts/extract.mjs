@@ -1,16 +1,17 @@
 // @ts-check
 // Usage: unshare -n node extract.mjs WORK_DIR NAME VERSION
-// Everything that runs a provider. Writes the checked rows of its table to WORK_DIR/NAME/rows.json.
+// Everything that runs a provider. Writes the checked facts of one release to WORK_DIR/NAME-VERSION/facts.json.
 
 import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { runAsScript } from "../process.mjs";
 import { checkAgreement, checkLayout } from "./checks.mjs";
-import { describeType } from "./describe.mjs";
+import { describeType, toRows } from "./describe.mjs";
 import { inspect } from "./inspect.mjs";
 import { requireIsolation } from "./plugin.mjs";
 import { probe } from "./probe.mjs";
+import { releaseFiles } from "./releases.mjs";
 import { parseSchemas } from "./schema.mjs";
 
 /**
@@ -40,27 +41,28 @@ async function main([work = "", name = "", version = ""]) {
   const folder = join(work, name);
   rmSync(join(folder, ".terraform.lock.hcl"), { force: true });
   mkdirSync(folder, { recursive: true });
-  const plugins = join(work, "env", "plugins");
-  const release = join(plugins, "registry.terraform.io", "hashicorp", name, version, "linux_amd64");
-  const binary = join(release, `terraform-provider-${name}_v${version}`);
+  const { plugins, binary, facts } = releaseFiles(work, name, version);
 
   const schemas = dumpSchemas(folder, plugins, name, version);
   const inspected = await inspect(binary, schemas);
-  const rows = new Map(
+  const types = new Map(
     [...schemas].map(([type, schema]) => [type, describeType(type, schema, inspected.get(type))]),
   );
+  const rows = toRows(types);
   const unread = [...schemas.keys()].filter((type) => !inspected.has(type));
-  console.log(`${name}: read ${inspected.size} of ${schemas.size} types`);
+  console.log(`${name} ${version}: read ${inspected.size} of ${schemas.size} types`);
   for (const type of unread) console.log(`  unread: ${type}`);
   checkLayout(name, rows, unread);
 
   const result = await probe(binary, schemas, rows);
   const agreed = result.paths - result.disagreements.length;
-  console.log(`${name}: the probe agrees on ${agreed} of ${result.paths} paths (${result.forcing} forcing)`);
+  console.log(
+    `${name} ${version}: the probe agrees on ${agreed} of ${result.paths} paths (${result.forcing} forcing)`,
+  );
   for (const disagreement of result.disagreements) console.log(`  probe: ${disagreement}`);
   checkAgreement(name, result);
 
-  writeFileSync(join(folder, "rows.json"), JSON.stringify([...rows]));
+  writeFileSync(facts, JSON.stringify([...types]));
 }
 
 await runAsScript(import.meta.url, main);

@@ -8,19 +8,23 @@ import { join, resolve } from "node:path";
 import { brotliCompressSync } from "node:zlib";
 import { SENSITIVE_TABLE, sensitiveTable } from "../generate/sensitive-attributes.mjs";
 import { npm, root, run, runAsScript, runQuietly } from "../process.mjs";
+import { toRows } from "./describe.mjs";
 import { expandKinds, pulumiKinds } from "./kubernetes.mjs";
-import { aliasRows, readPulumiTypes, resolveByAwsNames, resolveByMetadata } from "./pulumi.mjs";
+import { mergeReleases } from "./merge.mjs";
+import { aliasRows, mergeClasses, readPulumiTypes, resolveByAwsNames, resolveByMetadata } from "./pulumi.mjs";
+import { releaseFiles, versionsOf } from "./releases.mjs";
 import { formatTable } from "./table.mjs";
 
 /**
- * @typedef {{ package: string, version: string }} Pin
+ * @typedef {import("./releases.mjs").Pin} Pin
+ * @typedef {Map<string, import("./table.mjs").TypeRow>} Rows
  * @typedef {{ url: string, sha256: string }} FilePin
- * @typedef {Pin & { metadata?: FilePin }} PulumiPin
+ * @typedef {Pin & { metadata?: FilePin[] }} PulumiPin
  * @typedef {Pin & { pulumi?: PulumiPin }} Source
  */
 
 /** The page preloads the tables. */
-const MAX_BROTLI_BYTES = 290_000;
+const MAX_BROTLI_BYTES = 305_000;
 const MIN_SHARE_MATCHED = 0.8;
 
 const data = join(root, "data", "providers");
@@ -61,22 +65,23 @@ const EXPANDED = {
 };
 
 /**
+ * Installs a release from conda-forge, unless the work folder has its binary, and reads its facts.
+ *
  * @param {string} work
- * @param {Pin[]} pins
+ * @param {string} name
+ * @param {Pin} pin
+ * @returns {Map<string, import("./describe.mjs").TypeFacts>}
  */
-function installProviders(work, pins) {
-  const prefix = join(work, "env");
-  const specs = pins.map((pin) => `${pin.package}==${pin.version}`);
-  const options = [
-    "--yes",
-    "--no-deps",
-    "--prefix",
-    prefix,
-    "--override-channels",
-    "--channel",
-    "conda-forge",
-  ];
-  runQuietly("micromamba", [existsSync(prefix) ? "install" : "create", ...options, ...specs]);
+function readRelease(work, name, pin) {
+  const { prefix, binary, facts } = releaseFiles(work, name, pin.version);
+  if (!existsSync(binary)) {
+    const options = ["--yes", "--no-deps", "--override-channels", "--channel", "conda-forge"];
+    runQuietly("micromamba", ["create", ...options, "--prefix", prefix, `${pin.package}==${pin.version}`]);
+  }
+
+  const script = join(root, "scripts", "provider-facts", "extract.mjs");
+  run("unshare", ["-n", process.execPath, script, work, name, pin.version]);
+  return new Map(readJson(facts));
 }
 
 /**
@@ -86,7 +91,7 @@ function installProviders(work, pins) {
  * @param {FilePin} pin
  */
 function readMetadata(folder, { url, sha256 }) {
-  const file = join(folder, "bridge-metadata.json");
+  const file = join(folder, `bridge-metadata-${sha256}.json`);
   const isPinned = () =>
     existsSync(file) && createHash("sha256").update(readFileSync(file)).digest("hex") === sha256;
   if (!isPinned()) run("curl", ["--fail", "--silent", "--show-error", "--location", "--output", file, url]);
@@ -96,19 +101,30 @@ function readMetadata(folder, { url, sha256 }) {
 
 /**
  * @param {string} folder
- * @param {PulumiPin} pin
- * @param {Map<string, import("./table.mjs").TypeRow>} rows
+ * @param {string} specifier
+ * @returns {import("./pulumi.mjs").PulumiType[]}
  */
-function pulumiAliases(folder, pin, rows) {
-  const [program = "", ...args] = [...npm(), "pack", "--silent", `${pin.package}@${pin.version}`];
+function downloadPulumiTypes(folder, specifier) {
+  const [program = "", ...args] = [...npm(), "pack", "--silent", specifier];
   const archive = execFileSync(program, args, { cwd: folder, encoding: "utf8" }).trim();
   rmSync(join(folder, "package"), { recursive: true, force: true });
   run("tar", ["-xf", archive], { cwd: folder });
-  const types = readPulumiTypes(join(folder, "package"));
+  return readPulumiTypes(join(folder, "package"));
+}
+
+/**
+ * @param {string} folder
+ * @param {PulumiPin} pin
+ * @param {Rows} rows
+ * @param {Rows} olderRows
+ */
+function pulumiAliases(folder, pin, rows, olderRows) {
+  const releases = versionsOf(pin).map((version) => downloadPulumiTypes(folder, `${pin.package}@${version}`));
+  const types = mergeClasses(releases.flat());
   const resolver = pin.metadata
-    ? resolveByMetadata(readMetadata(folder, pin.metadata))
+    ? resolveByMetadata(pin.metadata.map((file) => readMetadata(folder, file)))
     : resolveByAwsNames(rows.keys());
-  const aliases = aliasRows(types, resolver, rows);
+  const aliases = aliasRows(types, resolver, rows, olderRows);
   console.log(`${pin.package}: matched ${aliases.size} of ${types.length} types`);
   if (aliases.size <= MIN_SHARE_MATCHED * types.length)
     throw new Error(`${pin.package}: too few types matched`);
@@ -120,11 +136,13 @@ function pulumiAliases(folder, pin, rows) {
  * @param {string} name
  * @param {Source} source
  */
-function providerTable(work, name, { version, pulumi }) {
-  const script = join(root, "scripts", "provider-facts", "extract.mjs");
-  run("unshare", ["-n", process.execPath, script, work, name, version]);
-  const rows = new Map(readJson(work, name, "rows.json"));
-  return formatTable([...rows, ...(pulumi ? pulumiAliases(join(work, name), pulumi, rows) : [])]);
+function providerTable(work, name, { pulumi, ...pin }) {
+  const older = readRelease(work, name, pin);
+  const newest = pin.newest ? readRelease(work, name, { ...pin, version: pin.newest }) : new Map();
+  const rows = toRows(mergeReleases(older, newest));
+
+  const aliases = pulumi ? pulumiAliases(join(work, name), pulumi, rows, toRows(older)) : [];
+  return formatTable([...rows, ...aliases]);
 }
 
 /** @param {string[]} args */
@@ -138,8 +156,6 @@ function main([folder, ...only]) {
   const work = resolve(folder);
   mkdirSync(work, { recursive: true });
   const selected = Object.entries(sources).filter(([name]) => only.length === 0 || only.includes(name));
-  const pins = selected.filter(([name]) => !EXPANDED[name]).map(([, source]) => source);
-  if (pins.length > 0) installProviders(work, pins);
 
   const tables = selected.map(([name, source]) => ({
     file: join(data, `${name}.tsv`),

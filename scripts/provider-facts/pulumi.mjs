@@ -37,13 +37,26 @@ export function readPulumiTypes(folder) {
 }
 
 /**
- * @param {BridgeMetadata} metadata
+ * Joins the classes of an SDK's releases, so that a class or a property that the newest one drops keeps its facts.
+ *
+ * @param {PulumiType[]} classes
+ * @returns {PulumiType[]}
+ */
+export function mergeClasses(classes) {
+  return [...Map.groupBy(classes, ({ token }) => token).values()].map((releases) =>
+    releases.reduce((older, newer) => ({ ...newer, properties: [...older.properties, ...newer.properties] })),
+  );
+}
+
+/**
+ * @param {BridgeMetadata[]} releases The older release first.
  * @returns {Resolver}
  */
-export function resolveByMetadata(metadata) {
+export function resolveByMetadata(releases) {
+  const resources = releases.flatMap((metadata) => Object.entries(metadata["auto-aliasing"].resources));
   /** @type {Map<string, string>} */
   const types = new Map();
-  for (const [type, { current, past = [] }] of Object.entries(metadata["auto-aliasing"].resources)) {
+  for (const [type, { current, past = [] }] of resources) {
     // The bridge registers a type a second time, with this suffix, to keep a deprecated class.
     const original = type.replace(/_legacy$/, "");
     for (const token of [current, ...past.map(({ name }) => name)])
@@ -86,9 +99,10 @@ function spellings(name, node) {
  * @param {PulumiType[]} pulumiTypes
  * @param {Resolver} resolve
  * @param {Map<string, TypeRow>} rows
- * @throws If an attribute has no property of its own, which reveals a wrong type or an unknown rename.
+ * @param {Map<string, TypeRow>} olderRows Those of the provider's older release. The SDK may not have the newest one's yet.
+ * @throws If an attribute of `olderRows` has no property of its own, which reveals a wrong type or an unknown rename.
  */
-export function aliasRows(pulumiTypes, resolve, rows) {
+export function aliasRows(pulumiTypes, resolve, rows, olderRows) {
   /** @type {Map<string, import("./table.mjs").AliasRow>} */
   const aliases = new Map();
   const unmatched = [];
@@ -101,7 +115,7 @@ export function aliasRows(pulumiTypes, resolve, rows) {
     );
     const names = Object.fromEntries(renames);
     const properties = new Set(pulumi.properties.map(fold));
-    for (const [name, node] of Object.entries(attributes)) {
+    for (const [name, node] of Object.entries(olderRows.get(type)?.attributes ?? {})) {
       const isTaken = spellings(names[name] ?? name, node).some((spelling) => properties.delete(spelling));
       if (!isTaken && !OMITTED.test(`${type}.${name}`)) unmatched.push(`${pulumi.token}: ${type}.${name}`);
     }

@@ -15,7 +15,7 @@ const CALL =
 const readData = (name) => readFileSync(join(root, "data", "providers", name), "utf8");
 
 /**
- * The AWS provider annotates its resources, and the others name the file after the type.
+ * The AWS provider annotates its resources. azurerm 5 names a folder after the type, and the others name the file.
  *
  * @param {string} provider
  * @param {string} file
@@ -23,7 +23,8 @@ const readData = (name) => readFileSync(join(root, "data", "providers", name), "
  */
 function typeOf(provider, file, source) {
   const [, annotated] = source.match(/@(?:SDK|Framework)Resource\("(\w+)"/) ?? [];
-  return annotated ?? `${provider}_${basename(file, ".go").replace(/^resource_|_resource$/, "")}`;
+  const [, folder] = file.match(/\bresources[/\\](\w+)[/\\]/) ?? [];
+  return annotated ?? `${provider}_${folder ?? basename(file, ".go").replace(/^resource_|_resource$/, "")}`;
 }
 
 /** @param {string[]} args */
@@ -42,7 +43,7 @@ function main([provider, folder]) {
     if (Object.keys(conditions[type] ?? {}).some((listed) => `${path}.`.startsWith(`${listed}.`)))
       return true;
     const row = lines.find((line) => line.startsWith(`${type}\t`))?.slice(type.length);
-    return row !== undefined && flagsAlong(JSON.parse(row), path).some((flags) => flags.includes("!"));
+    return row !== undefined && flagsAlong(JSON.parse(row), path).some((flags) => /[!?]/.test(flags));
   }
 
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" })

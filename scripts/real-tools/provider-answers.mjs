@@ -7,6 +7,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root, runAsScript } from "../process.mjs";
 import { startPlugin } from "../provider-facts/plugin.mjs";
+import { releaseFiles } from "../provider-facts/releases.mjs";
 import { documentsOf } from "./provider-cases.mjs";
 import { generateEdits } from "./provider-edits.mjs";
 import { actionOf, configOf, propose, stateOf } from "./provider-state.mjs";
@@ -135,16 +136,14 @@ export async function askProvider(binary, type, schema, { base, id = "example", 
 
 /** @param {string[]} args */
 async function main([work = "", ...types]) {
-  const plugins = join(work, "env", "plugins");
   /** @type {Map<string, ReturnType<typeof openTerraform>>} */
   const opened = new Map();
   for (const [type, resource] of Object.entries(RESOURCES).filter(([type]) => types.includes(type))) {
     const { name, version } = providerOf(type);
+    const { plugins, binary } = releaseFiles(work, name, version);
     const folder = join(work, "real-tools", `${name}-${version}`);
     const terraform = opened.get(name) ?? openTerraform(folder, plugins, name, version);
     opened.set(name, terraform);
-    const release = join(plugins, "registry.terraform.io", "hashicorp", name, version, "linux_amd64");
-    const binary = join(release, `terraform-provider-${name}_v${version}`);
     const schema = terraform.schemas.get(type) ?? new Map();
 
     const asked = resource.needsConfiguration ? [] : await askProvider(binary, type, schema, resource);

@@ -108,7 +108,7 @@ describe("Pulumi's provider", () => {
     const side = (a: string) => ({ type: "kubernetes:core/v1:ConfigMap", properties: { data: { a } } });
     expect(compare(side("1"), side("2"), { facts }).coverage).toMatchObject({
       type: "kubernetes:core/v1:ConfigMap",
-      source: "pulumi-kubernetes 4.32.0",
+      source: "pulumi-kubernetes 4.34.2",
       isManifest: false,
     });
   });

@@ -36,7 +36,8 @@ function violations(nodes: Nodes, at: string, isForced: boolean): string[] {
       "Kubernetes flag in a provider": /[uet]/.test(is) && !at.includes("kubernetes:"),
       "repeated cost": isForced && /[!#?]/.test(is) && !is.includes("u"),
       "nothing to override": !isForced && is.includes("u"),
-      "read-only attribute with a cost": /[!#?].*x/.test(is),
+      // With `?`, only the provider's newest release lets a configuration set it.
+      "read-only attribute with a cost": /[!#].*x/.test(is),
       "default that cannot apply": value !== undefined && (/[rcdxLSM]/.test(is) || typeof value === "object"),
       "lenient but not forcing": is.includes("~") && !isForced && !/[!#]/.test(is),
       "block with a scalar type": children !== undefined && /[nbyt]/.test(is),
@@ -159,6 +160,7 @@ test("the generator rejects a Pulumi class that lacks an attribute", () => {
     aliasRows(
       [{ token: "aws:sqs:Queue", module: "sqs", name: "Queue", properties }],
       () => "aws_queue",
+      types,
       types,
     );
   expect([...bridge("queueName", "rules")]).toEqual([["aws:sqs:Queue", { as: "aws_queue" }]]);
