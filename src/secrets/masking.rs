@@ -394,7 +394,8 @@ impl Masking {
     }
 
     fn kind_of_property(&self, name: impl FnOnce() -> String) -> NameKind {
-        if is_value_of_secret(&self.r#type, &name()) { NameKind::Data } else { NameKind::Plain }
+        let is_data = !self.r#type.is_empty() && is_value_of_secret(&self.r#type, &name());
+        if is_data { NameKind::Data } else { NameKind::Plain }
     }
 
     fn kind_of(&self, context: &SiteContext) -> NameKind {
@@ -439,7 +440,12 @@ fn site_kind(context: &SiteContext, root_kind: NameKind) -> NameKind {
     });
 
     for path in ancestors.into_iter().rev().skip(1) {
-        let key = paths.last_key(pairs, path);
+        let key = paths.key(pairs, path);
+        if let Some(key) = key.as_ref().filter(|key| !NameKind::depends_on_siblings(key)) {
+            kind = kind.member(key);
+            continue;
+        }
+
         let holder = if key.is_some() { paths.parent(path) } else { path };
         let documents = pairs.documents(paths.pair_of(holder));
         let nodes = paths.values(holder);

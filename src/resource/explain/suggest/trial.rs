@@ -4,7 +4,7 @@
 //! suggested if it exposes nested rules that make the action stronger.
 
 use super::accepted::{are_single_scalars, rule_pattern};
-use super::candidates::{CandidateSite, WITH_TERMS};
+use super::candidates::CandidateSite;
 use super::conversion::{Conversion, conversion};
 use super::questions::Question;
 use super::reference::{ReferenceWords, reference_words};
@@ -79,7 +79,7 @@ impl Explainer<'_> {
         let is_settled = self.is_settled(site);
 
         let mut partial = None;
-        for (candidate, terms) in WITH_TERMS.iter() {
+        for (candidate, terms) in values.candidates() {
             if is_settled && !self.accepted.has(site.number, terms) {
                 continue;
             }
@@ -217,7 +217,8 @@ impl Explainer<'_> {
         Some(RuleSuggestion { grade: Grade::Ask, rules: vec![rule], cause, settles_all: true })
     }
 
-    pub fn trial_site<'c>(&mut self, context: &'c SiteContext<'c>) -> TrialSite<'c> {
+    /// The pattern of the rule that would be suggested for a difference.
+    fn pattern_for(&self, context: &SiteContext) -> Path {
         let is_element = are_single_scalars(context);
         let for_value = |mut pattern: Path| {
             if is_element && pattern.0.len() == context.path().0.len() {
@@ -226,10 +227,14 @@ impl Explainer<'_> {
             pattern
         };
         let pattern = for_value(rule_pattern(context));
-        let pattern = if self.narrowed.contains(&pattern) { for_value(context.path()) } else { pattern };
+        if self.narrowed.contains(&pattern) { for_value(context.path()) } else { pattern }
+    }
+
+    pub fn trial_site<'c>(&mut self, context: &'c SiteContext<'c>) -> TrialSite<'c> {
+        let pattern = self.pattern_for(context);
         let number = self.accepted.number(&pattern);
 
-        let in_force = if is_element {
+        let in_force = if are_single_scalars(context) {
             context
                 .resolved()
                 .equality
@@ -253,9 +258,12 @@ impl Explainer<'_> {
 
     /// The wildcard pattern whose suggestions resolve it.
     pub fn hiding_pattern(&mut self, context: &SiteContext) -> Option<Path> {
+        if !self.pattern_for(context).0.contains(&Step::AnyElement) {
+            return None;
+        }
+
         let site = self.trial_site(context);
-        let is_for_all = site.pattern.0.contains(&Step::AnyElement);
-        (is_for_all && self.is_settled(&site)).then_some(site.pattern)
+        self.is_settled(&site).then_some(site.pattern)
     }
 
     /// The container keyword suggested for another difference with the same pattern.
@@ -332,6 +340,8 @@ impl Explainer<'_> {
         if let Classification::Same(_) = trial.classification {
             return Some(Trial { words, opened: None });
         }
+
+        let opened = trial.nested?;
         if !terms.iter().any(Term::opens) || self.plan_metadata.undisplayed.cover(&site.context.path()) {
             // Give up if the keywords open no nested values, or if the tool does not display their keys.
             return None;
@@ -339,7 +349,6 @@ impl Explainer<'_> {
 
         // The root path is the value itself, not a child.
         let is_part = |path: PathId| path.index() > 0;
-        let opened = trial.nested?;
         let differs_only_inside = opened
             .all
             .iter()

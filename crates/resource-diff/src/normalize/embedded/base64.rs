@@ -5,10 +5,17 @@ use base64::engine::general_purpose::{STANDARD, STANDARD_NO_PAD, URL_SAFE, URL_S
 
 /// Decodes either alphabet, ignoring line breaks. Line breaks alone are not valid Base64.
 pub fn base64_decoded(text: &str) -> Option<Vec<u8>> {
-    let symbols: Vec<u8> = text.bytes().filter(|byte| !matches!(byte, b'\r' | b'\n')).collect();
-    let engines =
-        if symbols.ends_with(b"=") { [&STANDARD, &URL_SAFE] } else { [&STANDARD_NO_PAD, &URL_SAFE_NO_PAD] };
-    let bytes = engines.iter().find_map(|engine| engine.decode(&symbols).ok())?;
+    let mut symbols = text.as_bytes().to_vec();
+    symbols.retain(|byte| !matches!(byte, b'\r' | b'\n'));
+
+    let is_url_safe = symbols.iter().any(|symbol| matches!(symbol, b'-' | b'_'));
+    let engine = match (is_url_safe, symbols.ends_with(b"=")) {
+        (false, true) => &STANDARD,
+        (false, false) => &STANDARD_NO_PAD,
+        (true, true) => &URL_SAFE,
+        (true, false) => &URL_SAFE_NO_PAD,
+    };
+    let bytes = engine.decode(&symbols).ok()?;
     (bytes.is_empty() == text.is_empty()).then_some(bytes)
 }
 
