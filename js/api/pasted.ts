@@ -29,18 +29,9 @@ export function sidesIn(input: EncodedDocument, format: Format): BothSides | "di
   return sides ?? (format === "refused" && isDiff(input) ? "diff" : null);
 }
 
-/**
- * Whether the inputs are documents to compare, even if some of their lines resemble the rows of a plan. Streams
- * of manifests are searched for plans only for a gate.
- */
-export const areYamlDocuments = (
-  first: EncodedDocument,
-  second?: EncodedDocument,
-  isGated = false,
-): boolean =>
-  call((module) =>
-    module.areYamlDocuments(buffer(first), second === undefined ? 0 : buffer(second), isGated),
-  );
+/** Whether the inputs are documents to compare, even if some of their lines resemble the rows of a plan. */
+export const areYamlDocuments = (first: EncodedDocument, second?: EncodedDocument): boolean =>
+  call((module) => module.areYamlDocuments(buffer(first), second === undefined ? 0 : buffer(second)));
 
 /** The text must pass {@link isDiff}. */
 export function compareDiff(diff: EncodedDocument, options: Options): Comparison {
@@ -65,14 +56,7 @@ export function comparePasted(
   { mayBeLabeled = false, isExcerpt = false } = {},
 ): Comparison {
   const [oldText, newText] = [encoded(old, "old"), encoded(now, "new")];
-  const [rules, providerDiff, updateOutputs, remote, others] = checkedOptions(options);
-  const given: OptionDocuments = [
-    rules,
-    providerDiff,
-    updateOutputs,
-    remote,
-    { ...others, mayBeLabeled, isExcerpt },
-  ];
+  const given = withFlags(options, { mayBeLabeled, isExcerpt });
 
   const read = () =>
     call(({ ComparisonHandle }) =>
@@ -80,4 +64,26 @@ export function comparePasted(
     );
   const handle = new Handle(read, rereadableLength([oldText, newText, ...given]));
   return withObjects(comparisonOf(handle, encoderState(options), options));
+}
+
+/**
+ * Like {@link comparePasted} if the inputs pass {@link areYamlDocuments}, but parses them only once. For a gate,
+ * streams of manifests are searched for plans too.
+ */
+export function compareYaml(
+  old: EncodedDocument,
+  now: EncodedDocument,
+  options: Options,
+  isGated: boolean,
+): Comparison | undefined {
+  const given = withFlags(options, { mayBeLabeled: !isGated, isExcerpt: false });
+  const held = call(({ ComparisonHandle }) =>
+    ComparisonHandle.ofYaml(buffer(old), buffer(now), isGated, ...optionBuffers(given)),
+  );
+  return held && withObjects(comparisonOf(new Handle(() => held), encoderState(options), options));
+}
+
+function withFlags(options: Options, flags: { mayBeLabeled: boolean; isExcerpt: boolean }): OptionDocuments {
+  const [rules, providerDiff, updateOutputs, remote, others] = checkedOptions(options);
+  return [rules, providerDiff, updateOutputs, remote, { ...others, ...flags }];
 }

@@ -114,10 +114,34 @@ impl Comparison {
     /// `...`, or escaped JSON. The result is then an excerpt, which passes no gate. Two streams of Kubernetes manifests are also
     /// compared [object by object](Comparison::object).
     pub fn of_pasted(texts: [Vec<u8>; 2], extra: ExtraInputs, options: Options) -> Comparison {
-        let limits = limits(options.limits);
         let identical = json::are_same(&texts[0], &texts[1]);
+        let read = read_both(texts, [false; 2], limits(options.limits));
+        Comparison::of_parsed(read, identical, extra, options)
+    }
 
-        match excerpt::read_pasted(read_both(texts, [false; 2], limits), limits) {
+    /// Like [`Comparison::of_pasted`] with the default limits, if the texts are [YAML documents](super::are_yaml_documents) and
+    /// no plans. It parses them once for both questions. Streams of manifests are searched for plans only if `is_gated`.
+    pub fn of_yaml(
+        texts: [Vec<u8>; 2],
+        is_gated: bool,
+        extra: ExtraInputs,
+        options: Options,
+    ) -> Option<Comparison> {
+        let identical = json::are_same(&texts[0], &texts[1]);
+        let documents: [Document; 2] =
+            dispatch::read_yaml_documents(texts.into(), is_gated)?.try_into().ok()?;
+        Some(Comparison::of_parsed(documents.map(Ok), identical, extra, options))
+    }
+
+    /// Continues with two pasted texts, as far as they could be parsed.
+    fn of_parsed(
+        read: [Result<Document, ParseFailure>; 2],
+        identical: bool,
+        extra: ExtraInputs,
+        options: Options,
+    ) -> Comparison {
+        let limits = limits(options.limits);
+        match excerpt::read_pasted(read, limits) {
             Ok(pair) if !options.is_excerpt && pair.excerpt.notes.is_empty() => {
                 match whole_documents(pair.documents, identical, [false; 2], limits) {
                     Ok(documents) => {

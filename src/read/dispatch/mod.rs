@@ -18,7 +18,7 @@ pub use collections::{exports, many_resources_warning};
 pub use detect::{is_plan, may_hold_many};
 pub use rule_files::{ReadFile, RuleFileFormat, read_rules};
 pub use text::ReadOptions;
-pub use yaml_documents::{are_yaml_documents, are_yaml_documents_to_show};
+pub use yaml_documents::{are_yaml_documents, are_yaml_documents_to_show, read_yaml_documents};
 
 use super::excerpt::{outranks_plan_fragment, outside_hunks};
 use super::tools::TOOLS;

@@ -17,42 +17,42 @@ use crate::read::tools::common::copied;
 use crate::read::tools::terraform::formats::HCL;
 use crate::read::tools::terraform::{has_own_notation, lone_change};
 use crate::schema::{Confidence, Format};
-use json_diff::json::{Limits, NodeKind, Source};
+use json_diff::json::{Document, Limits, NodeKind, Source};
 use resource_diff::syntax::cursor::Cursor;
 use resource_diff::syntax::embedded;
 
 /// Whether all inputs are valid mappings, or streams or lists of them, without any tool's output. JSON counts only beside YAML.
 pub fn are_yaml_documents(inputs: Vec<Vec<u8>>) -> bool {
-    are_documents(inputs, true)
+    read_yaml_documents(inputs, true).is_some()
 }
 
 /// The same for a report without a gate, which does not search streams of manifests. The search is slow, and
 /// could only find plan text that parses as a part of a manifest.
 pub fn are_yaml_documents_to_show(inputs: Vec<Vec<u8>>) -> bool {
-    are_documents(inputs, false)
+    read_yaml_documents(inputs, false).is_some()
 }
 
-fn are_documents(inputs: Vec<Vec<u8>>, searches_streams: bool) -> bool {
-    let decoded: Option<Vec<String>> = inputs.into_iter().map(|bytes| Source::read(bytes).ok()).collect();
-    let Some(inputs) = decoded else { return false };
+/// Parses the inputs if they are such documents. A gate `searches_streams`.
+pub fn read_yaml_documents(inputs: Vec<Vec<u8>>, searches_streams: bool) -> Option<Vec<Document>> {
+    let inputs: Vec<String> =
+        inputs.into_iter().map(|bytes| Source::read(bytes).ok()).collect::<Option<_>>()?;
     if !inputs.iter().any(|input| starts_as_yaml(input)) {
-        return false;
+        return None;
     }
 
     // Parse as YAML before searching for tool output: parsing rules out nearly every plan within a few lines.
-    let (mut has_stream, mut are_manifests) = (false, true);
+    let mut documents = Vec::new();
     for input in &inputs {
-        let Ok(document) = parsing::read(input.as_str().into(), Limits::default()) else { return false };
-        let root = Cursor::root(&document);
-        if !has_only_mappings(root) {
-            return false;
+        let document = parsing::read(input.as_str().into(), Limits::default()).ok()?;
+        if !has_only_mappings(Cursor::root(&document)) {
+            return None;
         }
-        has_stream |= is_stream(root);
-        are_manifests &= has_only_manifests(root);
+        documents.push(document);
     }
 
-    let skips_search = has_stream && are_manifests && !searches_streams;
-    skips_search || !inputs.into_iter().any(has_tool_output)
+    let roots = || documents.iter().map(Cursor::root);
+    let skips_search = !searches_streams && roots().any(is_stream) && roots().all(has_only_manifests);
+    (skips_search || !inputs.into_iter().any(has_tool_output)).then_some(documents)
 }
 
 fn starts_as_yaml(text: &str) -> bool {
