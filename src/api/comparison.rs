@@ -4,7 +4,7 @@ use crate::model::Section;
 use crate::pair::{ComparedPair, logged_verdict};
 use crate::plan::{PlanAdvice, PlanSet};
 use crate::resource::{Documents, ReviewedResource};
-use crate::schema::{Diagnostic, Format, Report, Resource};
+use crate::schema::{Conclusion, Diagnostic, DiffRow, Format, Report, Resource};
 use crate::secrets::{Redact, Redacted, Redaction, ReportSecrets};
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
@@ -17,7 +17,15 @@ pub struct Comparison {
     pub(super) plan_report: OnceCell<Report>,
     /// By the ID of each plan's first resource.
     pub(super) advice: RefCell<BTreeMap<u32, PlanAdvice>>,
+    pub(super) concluded: OnceCell<Box<ConcludedPair>>,
     pub(super) content: Redacted<ReviewedContent>,
+}
+
+/// The conclusion on two documents and their rows, before redaction. They come from the same trials and
+/// predictions, and every report reads both.
+pub(super) struct ConcludedPair {
+    pub(super) conclusion: Conclusion,
+    pub(super) rows: Vec<DiffRow>,
 }
 
 /// The data from which report details are computed lazily.
@@ -55,6 +63,7 @@ impl Comparison {
             overview: content.verdict(report),
             plan_report: OnceCell::new(),
             advice: RefCell::default(),
+            concluded: OnceCell::new(),
             content,
         }
     }
