@@ -2,8 +2,9 @@
 //! `keyed` list come and go in place.
 
 use crate::compare::key_names;
-use crate::decide::{DecidedSites, SiteContext, SiteDecision};
+use crate::decide::{DecidedSites, SiteDecision};
 use crate::name_list::listed;
+use crate::syntax::cursor::Cursor;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::kinds::ChangeKind;
 use json_diff::path::{Path, Step};
@@ -32,14 +33,14 @@ pub fn undecided_elements(sites: &DecidedSites) -> Option<Problem> {
     Some(Problem::new(Code::ElementsUndecided, message, rule.span))
 }
 
-/// Whether the question may not arise once the values are known. An unknown value may force the replacement
-/// anyway, or may turn out to be the element that seems removed.
+/// Whether the question may not arise once the values are known. An unknown value on either side may force the
+/// replacement anyway, and a new one may turn out to be the element that seems removed.
 pub fn unknown_may_settle(sites: &DecidedSites) -> bool {
     let mut properties = Vec::new();
     for (decision, context) in sites.contexts(SiteDecision::forces_replace) {
         if decision.effect.undecided_list.is_some() {
             properties.push(context.of_property().site.path);
-        } else if has_unknown(&context) {
+        } else if context.sides().into_iter().any(has_unknown) {
             return true;
         }
     }
@@ -48,11 +49,12 @@ pub fn unknown_may_settle(sites: &DecidedSites) -> bool {
     let removals = sites.site_decisions().filter(|(_, site)| site.kind == ChangeKind::Delete);
     let mut with_removal: Vec<_> = removals.map(|(_, site)| sites.context(site).of_property()).collect();
     with_removal.dedup_by_key(|property| property.site.path);
-    with_removal.iter().any(|property| properties.contains(&property.site.path) && has_unknown(property))
+    with_removal
+        .iter()
+        .any(|property| properties.contains(&property.site.path) && has_unknown(property.sides()[1]))
 }
 
-fn has_unknown(context: &SiteContext) -> bool {
-    let [_, Some(new)] = context.sides() else { return false };
-    let (document, node) = new.location();
+fn has_unknown(value: Option<Cursor>) -> bool {
+    let Some((document, node)) = value.map(Cursor::location) else { return false };
     is_unknown(document, node) || document.descendants(node).any(|inner| is_unknown(document, inner))
 }

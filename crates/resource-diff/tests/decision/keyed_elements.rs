@@ -102,6 +102,7 @@ fn no_answer_is_needed_if_another_change_replaces() {
         rules {"b.a": "keyed(k)", "b.a[*].v": "immutable", "b.zone": "immutable", "name": "immutable"}
         {"name": 1}, {"name": 2, "b": {"a": [{"k": 1, "v": 1}]}}       => Replace;
         {"name": 1}, {"name": UNKNOWN, "b": {"a": [{"k": 1, "v": 1}]}} => UpdateOrReplace;
+        {"name": UNKNOWN}, {"name": 2, "b": {"a": [{"k": 1, "v": 1}]}} => UpdateOrReplace;
         {},          {"b": {"a": [{"k": 1, "v": 1}], "zone": 1}}       => Replace;
         {},          {"b": {"zone": UNKNOWN, "a": [{"k": 1, "v": 1}]}} => ASKED;
 
