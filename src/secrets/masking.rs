@@ -198,7 +198,7 @@ impl Masking {
 
         let mut members = Vec::new();
         for (key, value) in object.members() {
-            let path = Path([&path.0[..], &[Step::Key(key.clone())]].concat());
+            let path = path.join(Step::Key(key.clone()));
             let shown = self.shown_at(rules, value.location(), &path, kind.member_in(document, node, &key));
             let text = shown.text.or(shown.redacted_text).unwrap_or_else(|| json::quoted(REDACTED));
             if !omits_empty || !matches!(text.as_str(), "null" | "\"\"" | "[]") {

@@ -29,7 +29,7 @@ pub fn marked_outputs(inputs: Option<NodeIn>, (document, outputs): NodeIn) -> Ve
             _ => Vec::new(),
         };
         for (step, child) in children.into_iter().filter(|(_, child)| has_secret((document, *child))) {
-            pending.push((child, Path([&path.0[..], &[step]].concat())));
+            pending.push((child, path.join(step)));
         }
     }
     paths

@@ -69,11 +69,10 @@ impl UnnamedSecretSearch<'_> {
     /// Adds the patterns of the secrets in `node`, which is the value at `path`.
     fn collect(&self, node: NodeId, path: &Path, paths: &mut BTreeSet<Path>) {
         let document = self.document;
-        let below = |step| Path([&path.0[..], &[step]].concat());
         match document.kind(node) {
             NodeKind::List => {
                 for element in document.elements(node) {
-                    self.collect(element, &below(Step::AnyElement), paths);
+                    self.collect(element, &path.join(Step::AnyElement), paths);
                 }
             }
             NodeKind::Map => {
@@ -83,9 +82,9 @@ impl UnnamedSecretSearch<'_> {
                     let is_described = (has_unnamed || is_unnamed(path)) && self.described.contains(&name);
                     let is_secret = is_described || (is_unnamed(path) && self.may_be_secret(path, &name));
                     if is_secret {
-                        paths.insert(below(Step::Key(name)));
+                        paths.insert(path.join(Step::Key(name)));
                     } else {
-                        self.collect(member.value, &below(Step::Key(name)), paths);
+                        self.collect(member.value, &path.join(Step::Key(name)), paths);
                     }
                 }
             }

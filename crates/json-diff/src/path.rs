@@ -131,6 +131,12 @@ pub struct PathError {
 }
 
 impl Path {
+    /// The path one step below this one.
+    #[must_use]
+    pub fn join(&self, step: Step) -> Path {
+        Path([&self.0[..], &[step]].concat())
+    }
+
     /// Selects every element in place of each index.
     #[must_use]
     pub fn with_wildcards(&self) -> Path {

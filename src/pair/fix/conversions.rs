@@ -156,13 +156,12 @@ impl<'r> Mismatches<'r> {
             return Vec::from_iter(self.corrected_json_string(value, path));
         }
 
-        let below = |step| Path([&path.0[..], &[step]].concat());
         let mut all = Vec::new();
         for (index, element) in (0..).zip(value.elements()) {
-            all.extend(self.replacements(element, below(Step::Index(index))));
+            all.extend(self.replacements(element, path.join(Step::Index(index))));
         }
         for (key, member) in value.members() {
-            all.extend(self.replacements(member, below(Step::Key(key))));
+            all.extend(self.replacements(member, path.join(Step::Key(key))));
         }
         all
     }

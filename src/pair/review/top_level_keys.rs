@@ -131,7 +131,7 @@ fn keys_in(reviewed: &ReviewedResource, parent: &Path, differing: &[Path]) -> Ve
 
     let [old, new] = names_at(reviewed, parent);
     let describe = |name: &String| {
-        let path = Path([&parent.0[..], &[Step::Key(name.clone())]].concat());
+        let path = parent.join(Step::Key(name.clone()));
         let (is_in_old, is_in_new) = (old.contains(name), new.contains(name));
         // If the parent differs as a whole, none of its keys counts as unchanged.
         let is_unchanged = is_in_old && is_in_new && !changed.contains(&path) && !changed.contains(parent);

@@ -324,7 +324,7 @@ struct Lookup<'r> {
 impl Lookup<'_> {
     /// Every value at or below `node`, with its path.
     fn leaves(&self, document: &Document, node: NodeId, path: &Path) -> Vec<(Path, Setting)> {
-        let descend = |child, step| self.leaves(document, child, &Path([&path.0[..], &[step]].concat()));
+        let descend = |child, step| self.leaves(document, child, &path.join(step));
         let may_descend = path.0.len() < MAX_BLOCK_DEPTH;
         let is_call = || self.has_expressions && is_expression(document, node);
 
@@ -349,8 +349,7 @@ impl Lookup<'_> {
 
     /// Follows the dotted path `rest` from `node` through lists and embedded JSON.
     fn collect(&self, document: &Document, node: NodeId, path: &Path, rest: &str) -> Vec<Setting> {
-        let descend =
-            |child, step, rest| self.collect(document, child, &Path([&path.0[..], &[step]].concat()), rest);
+        let descend = |child, step, rest| self.collect(document, child, &path.join(step), rest);
         let is_sensitive = || self.values.is_sensitive(document, node, path);
         let scalar =
             |text| vec![if is_sensitive() { Setting::Sensitive(text) } else { Setting::Visible(text) }];

@@ -69,18 +69,19 @@ pub struct Mistyped {
 
 /// Finds the mistyped scalars in a manifest's value at `path`.
 pub fn mistyped(attribute: &Attribute, path: &Path, value: Cursor) -> Vec<Mistyped> {
-    let below = |step| Path([&path.0[..], &[step]].concat());
     let is_element = matches!(path.0.last(), Some(Step::Index(_)));
     match value.kind() {
         _ if value.is_opaque() && !value.is_map() => Vec::new(),
         NodeKind::List if !is_element => {
             let elements = (0..).zip(value.elements());
-            elements.flat_map(|(index, each)| mistyped(attribute, &below(Step::Index(index)), each)).collect()
+            elements
+                .flat_map(|(index, each)| mistyped(attribute, &path.join(Step::Index(index)), each))
+                .collect()
         }
         NodeKind::Map => {
             let in_member = |(key, member): (String, Cursor)| match attribute.child(&key) {
-                Some(child) => mistyped(child, &below(Step::Key(key)), member),
-                None => Vec::from_iter(mistyped_scalar(attribute, below(Step::Key(key)), member)),
+                Some(child) => mistyped(child, &path.join(Step::Key(key)), member),
+                None => Vec::from_iter(mistyped_scalar(attribute, path.join(Step::Key(key)), member)),
             };
             value.members().flat_map(in_member).collect()
         }

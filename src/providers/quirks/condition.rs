@@ -43,17 +43,16 @@ fn is_hidden(side: ResourceSide, path: &Path, rest: &str) -> bool {
     };
 
     let document = side.document;
-    let child = |step: Step| Path([&path.0[..], &[step]].concat());
     match document.kind(node) {
         NodeKind::List => document
             .elements(node)
             .zip(0..)
-            .any(|(_, index)| is_hidden(side, &child(Step::Index(index)), rest)),
+            .any(|(_, index)| is_hidden(side, &path.join(Step::Index(index)), rest)),
         NodeKind::Map => {
             let (name, rest) = rest.split_once('.').unwrap_or((rest, ""));
             let mut keys = document.members(node).map(|member| document.text(member.key));
             let key = keys.find(|key| matches_key(&fold_name(name), key)).unwrap_or_else(|| name.to_owned());
-            is_hidden(side, &child(Step::Key(key)), rest)
+            is_hidden(side, &path.join(Step::Key(key)), rest)
         }
         _ => false,
     }

@@ -220,7 +220,7 @@ fn nested_objects<'d>(
             if depth < MAX_WRAPPER_DEPTH && value.is_container() && !parent.value.is_special() {
                 let mut shared = folded_members(value);
                 shared.retain(|name, _| other.contains_key(name));
-                let path = Path([&parent.path.0[..], &[step]].concat());
+                let path = parent.path.join(step);
                 pending.push_back(NestedObject {
                     side,
                     path,

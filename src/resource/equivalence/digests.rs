@@ -43,9 +43,8 @@ pub fn has_declared_digest(rules: &Rules, path: Path, value: Cursor) -> bool {
         }
 
         if is_declared || state.leads_on() {
-            let below = |step| Path([&path.0[..], &[step]].concat());
-            pending.extend((0..).zip(value.elements()).map(|(at, each)| (below(Step::Index(at)), each)));
-            pending.extend(value.members().map(|(key, each)| (below(Step::Key(key)), each)));
+            pending.extend((0..).zip(value.elements()).map(|(at, each)| (path.join(Step::Index(at)), each)));
+            pending.extend(value.members().map(|(key, each)| (path.join(Step::Key(key)), each)));
         }
     }
     false

@@ -131,7 +131,7 @@ fn references(property: &SiteContext, document: &Document, value: NodeId) -> Vec
         if let Some(id) = key.and_then(|key| reference_id(document, node, key)) {
             found.push((node, id));
         } else if key.is_some() || state.leads_on() {
-            let child = |node, step| (node, Path([path.0.as_slice(), &[step]].concat()));
+            let child = |node, step| (node, path.join(step));
             if document.kind(node) == NodeKind::Map {
                 pending.extend(
                     document

@@ -52,7 +52,7 @@ pub fn is_marked(context: &SiteContext) -> bool {
     if let Some(Step::Match(keys)) = path.0.last()
         && context.site.kind != ChangeKind::Update
     {
-        return keys.iter().all(|(key, _)| is_marked_path(rules, &below(&pattern, Step::Key(key.clone()))));
+        return keys.iter().all(|(key, _)| is_marked_path(rules, &pattern.join(Step::Key(key.clone()))));
     }
     context.sides().into_iter().flatten().all(|value| has_only_marked_values(rules, &pattern, value))
 }
@@ -76,13 +76,9 @@ fn has_only_marked_values(rules: &Rules, path: &Path, value: Cursor) -> bool {
     if parts.peek().is_none() {
         return rules.have_below(state.level(), |word| matches!(word, Word::Cost(_)));
     }
-    parts.all(|(step, part)| has_only_marked_values(rules, &below(path, step), part))
+    parts.all(|(step, part)| has_only_marked_values(rules, &path.join(step), part))
 }
 
 fn has_users_cost(state: &RuleState) -> bool {
     state.resolved.cost.is_some() && !state.resolved.has_fallback_cost()
-}
-
-fn below(path: &Path, step: Step) -> Path {
-    Path([&path.0[..], &[step]].concat())
 }

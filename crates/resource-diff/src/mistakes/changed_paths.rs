@@ -74,7 +74,7 @@ fn add_inner_paths(
     paths: &mut BTreeSet<Path>,
 ) {
     let mut add = |step: Step, value: NodeId| {
-        add_paths(document, value, Path([&path.0[..], &[step]].concat()), max_depth, paths);
+        add_paths(document, value, path.join(step), max_depth, paths);
     };
     match type_of(document, node) {
         ValueType::Map => {

@@ -65,7 +65,7 @@ fn edited_element(context: &SiteContext) -> Option<Path> {
         for step in element.sides().into_iter().flatten().filter_map(storage_selector) {
             let is_named = |each: &Cursor| storage_selector(*each).as_ref() == Some(&step);
             let sides = list.sides().map(|side| side?.elements().rfind(is_named));
-            if let Some(key) = edited_at(&below(&list.path(), step), sides, differences.rules()) {
+            if let Some(key) = edited_at(&list.path().join(step), sides, differences.rules()) {
                 return Some(key);
             }
         }
@@ -83,7 +83,7 @@ fn edited_at(path: &Path, sides: OptionalSides, rules: &Rules) -> Option<Path> {
 
     let Some(depth) = storage_depth(path) else { return edited_inside(path, sides, rules) };
 
-    let key = below(&Path(path.0[..depth].to_vec()).with_any_element(), path.0[depth].clone());
+    let key = Path(path.0[..depth].to_vec()).with_any_element().join(path.0[depth].clone());
     let from_key = words_from(&path.0[depth], &path.0[depth + 1..]);
     if has_own_rule(path, rules) || is_software(&from_key) || only_grows(&from_key, sides) {
         return None;
@@ -113,11 +113,7 @@ fn edited_inside(path: &Path, sides: OptionalSides, rules: &Rules) -> Option<Pat
         }
     }
 
-    children.into_iter().find_map(|(step, sides)| edited_at(&below(path, step), sides, rules))
-}
-
-fn below(path: &Path, step: Step) -> Path {
-    Path([&path.0[..], &[step]].concat())
+    children.into_iter().find_map(|(step, sides)| edited_at(&path.join(step), sides, rules))
 }
 
 /// The step that selects a list element whose name is a storage key: `[name="persistence.enabled"]`.

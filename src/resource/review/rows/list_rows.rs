@@ -182,7 +182,7 @@ impl RowBuilder<'_> {
                 return None;
             }
 
-            let path = Path([&list.0[..], &[Step::Index(to.into())]].concat());
+            let path = list.join(Step::Index(to.into()));
             let selector =
                 self.labeler.identify(&path, lists, [olds[from as usize], news[to as usize]]).selector;
             Some(ElementMove { selector, from, to })

@@ -6,7 +6,7 @@
 use super::join::JoinedDifference;
 use crate::schema::{Action, Classification, FieldAction, Override, SettledBy, ThreeWayPolicy};
 use json_diff::json::{Document, NodeId, NodeKind};
-use json_diff::path::{Path, Step};
+use json_diff::path::Step;
 use json_diff::pulumi_value::Scalar;
 use resource_diff::normalize;
 use resource_diff::rules::{Cost, Scope, Term, Word};
@@ -220,8 +220,8 @@ fn backend_default_object(difference: &JoinedDifference) -> Option<PolicyDecisio
     }
 
     let has_only_defaults = remote.members(node).all(|member| {
-        let steps = difference.path.0.iter().cloned().chain([Step::Key(remote.text(member.key))]);
-        difference.has_backend_default(&Path(steps.collect()), member.value)
+        difference
+            .has_backend_default(&difference.path.join(Step::Key(remote.text(member.key))), member.value)
     });
     has_only_defaults.then(|| skip(PolicyStep::BackendDefault, "backend_default"))
 }

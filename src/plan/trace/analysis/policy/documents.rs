@@ -95,7 +95,7 @@ fn collect<'d>(candidate: FoundPolicy<'d>, found: &mut Vec<FoundPolicy<'d>>) {
     let elements = (0..).map(Step::Index).zip(candidate.value.elements());
 
     for (step, value) in members.chain(elements) {
-        let path = Path([&candidate.path.0[..], &[step]].concat());
+        let path = candidate.path.join(step);
         collect(FoundPolicy { path, value, name: name.clone() }, found);
     }
 }

@@ -153,7 +153,7 @@ impl<'i> CallInliner<'i> {
         path: &Path,
         found: &mut Vec<ContextValue>,
     ) {
-        let below = |key: &String| Path([&path.0[..], &[Step::Key(key.clone())]].concat());
+        let below = |key: &String| path.join(Step::Key(key.clone()));
         match keys.split_first() {
             Some((Some(key), rest)) => self.list_candidates(entries, rest, &below(key), found),
             Some((None, rest)) => {
