@@ -277,6 +277,7 @@ fn rules_without_a_type_are_no_file_of_another_tool() {
     for (file, expected) in [
         (json!({"name": "immutable", "resources": "mutable"}), false),
         (json!({"name": "immutable", "resources": {"limits": "mutable"}}), false),
+        (json!({"name": "immutable", "resources": {"limits": {"cpu": "mutable"}}}), false),
         (json!({"resources": ["set", "mutable"]}), false),
         (json!({"provider_schemas": "immutable"}), false),
         (json!({"name": "acme", "resources": {}}), true),

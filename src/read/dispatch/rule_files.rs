@@ -81,14 +81,22 @@ fn add_rules(
 fn detect_format(document: &Document) -> Option<RuleFileFormat> {
     let root = Cursor::root(document);
     let has_section = |name| root.has(name) && root.get(name).is_none_or(is_section);
+    let has_category =
+        |rules: Cursor| databricks::rule_file::CATEGORIES.iter().any(|(name, _)| rules.has(name));
+
+    // The user's own rules can nest too, as in `"resources": {"limits": {"cpu": "mutable"}}`.
+    let has_resources = |is_entry: &dyn Fn(&str, Cursor) -> bool| {
+        let mut entries =
+            root.members_of("resources").filter(|(_, entry)| entry.members().next().is_some()).peekable();
+        has_section("resources")
+            && (entries.peek().is_none() || entries.any(|(key, entry)| is_entry(&key, entry)))
+    };
 
     if has_section("provider_schemas") {
         Some(RuleFileFormat::TerraformSchema)
-    } else if has_section("resources") && (root.has("name") || root.has("provider")) {
+    } else if has_resources(&|token, _| token.contains(':')) && (root.has("name") || root.has("provider")) {
         Some(RuleFileFormat::PulumiSchema)
-    } else if has_section("resources")
-        || databricks::rule_file::CATEGORIES.iter().any(|(name, _)| root.has(name))
-    {
+    } else if has_resources(&|_, rules| has_category(rules)) || has_category(root) {
         Some(RuleFileFormat::Databricks)
     } else {
         None
