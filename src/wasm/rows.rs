@@ -1,6 +1,5 @@
 //! Builds the results that a report reads for every resource. `schema::boundary` has their types.
 
-use super::ComparisonHandle;
 use crate::api::Comparison;
 use crate::model::Section;
 use crate::schema::boundary::{
@@ -10,25 +9,9 @@ use crate::schema::{Report, Resource};
 use serde::Serialize;
 use std::mem::take;
 use std::ops::Range;
-use wasm_bindgen::prelude::wasm_bindgen;
 
 /// How far back [`intern`] searches. Similar resources are usually adjacent.
 const RECENT_VALUES: usize = 16;
-
-#[wasm_bindgen]
-impl ComparisonHandle {
-    /// See [`Comparison::parent_urn`].
-    #[wasm_bindgen(js_name = parentUrn)]
-    pub fn parent_urn(&self, resource: u32) -> Option<String> {
-        self.0.parent_urn(resource)
-    }
-
-    /// See [`Comparison::has_known_type`].
-    #[wasm_bindgen(js_name = hasKnownType)]
-    pub fn has_known_type(&self, resource: u32) -> bool {
-        self.0.has_known_type(resource)
-    }
-}
 
 /// The eager result for two documents.
 pub fn pair_row(comparison: &Comparison) -> PairReportRow<'_> {
