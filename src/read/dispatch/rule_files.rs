@@ -94,13 +94,17 @@ fn detect_format(document: &Document) -> Option<RuleFileFormat> {
 
     if has_section("provider_schemas") {
         Some(RuleFileFormat::TerraformSchema)
-    } else if has_resources(&|token, _| token.contains(':')) && (root.has("name") || root.has("provider")) {
+    } else if has_resources(&is_pulumi_resource) && (root.has("name") || root.has("provider")) {
         Some(RuleFileFormat::PulumiSchema)
     } else if has_resources(&|_, rules| has_category(rules)) || has_category(root) {
         Some(RuleFileFormat::Databricks)
     } else {
         None
     }
+}
+
+fn is_pulumi_resource(token: &str, entry: Cursor) -> bool {
+    token.contains(':') || entry.has("properties") || entry.has("inputProperties")
 }
 
 /// Whether a value maps names to objects, or is empty. The user's own rules have keywords there, as in
