@@ -14,17 +14,17 @@ use std::rc::Rc;
 pub struct DecodedText<'t> {
     content: Cow<'t, [u8]>,
     /// The escapes that each decoding has replaced, the first decoding first.
-    decodings: Vec<Rc<[Replacement]>>,
+    decodings: Vec<Rc<[DecodedEscape]>>,
 }
 
 /// An escape, with its range before and after one decoding.
-struct Replacement {
+struct DecodedEscape {
     before: Range<usize>,
     after: Range<usize>,
 }
 
 #[derive(Clone, Copy, Debug)]
-pub enum Escaping {
+pub enum EscapeSyntax {
     Json,
     /// For URLs, such as a database URL with a password.
     Percent,
@@ -46,22 +46,22 @@ impl<'t> DecodedText<'t> {
         self.decodings.iter().rfold(at, |at, replacements| {
             let started = replacements.partition_point(|each| each.after.start <= at);
             match replacements[..started].last() {
-                Some(Replacement { before, after }) if at < after.end => before.start,
-                Some(Replacement { before, after }) => before.end + (at - after.end),
+                Some(DecodedEscape { before, after }) if at < after.end => before.start,
+                Some(DecodedEscape { before, after }) => before.end + (at - after.end),
                 None => at,
             }
         })
     }
 
     /// Decodes escapes and keeps invalid ones as written. Returns `None` if there is no valid one.
-    pub fn decoded(&self, escaping: Escaping) -> Option<DecodedText<'t>> {
+    pub fn decoded(&self, escaping: EscapeSyntax) -> Option<DecodedText<'t>> {
         let text = self.content();
         let (mut content, mut replacements) = (Vec::new(), Vec::new());
         let mut done = 0;
         while let Some((before, bytes)) = escaping.first_escape(text, done) {
             content.extend_from_slice(&text[done..before.start]);
             done = before.end;
-            replacements.push(Replacement { before, after: content.len()..content.len() + bytes.len() });
+            replacements.push(DecodedEscape { before, after: content.len()..content.len() + bytes.len() });
             content.extend_from_slice(&bytes);
         }
         if replacements.is_empty() {
@@ -75,7 +75,7 @@ impl<'t> DecodedText<'t> {
     }
 }
 
-impl Escaping {
+impl EscapeSyntax {
     /// The range and the decoded bytes of the first valid escape from an offset on.
     fn first_escape(self, text: &[u8], mut from: usize) -> Option<(Range<usize>, Vec<u8>)> {
         loop {
@@ -90,24 +90,26 @@ impl Escaping {
     /// The byte that each escape has.
     fn mark(self) -> &'static [u8] {
         match self {
-            Escaping::Json => b"\\",
-            Escaping::Percent => b"%",
-            Escaping::LineEnds => b"\n",
+            EscapeSyntax::Json => b"\\",
+            EscapeSyntax::Percent => b"%",
+            EscapeSyntax::LineEnds => b"\n",
         }
     }
 
     /// The escape whose mark is at an offset, if it is valid.
     fn escape_at(self, text: &[u8], at: usize) -> Option<(Range<usize>, Vec<u8>)> {
         match self {
-            Escaping::Json => {
+            EscapeSyntax::Json => {
                 let range = at..at + json::escape_length(&text[at..])?;
                 Some((range.clone(), json::unescape(&text[range]).into_owned()))
             }
-            Escaping::Percent => {
+            EscapeSyntax::Percent => {
                 let digit = |index: usize| char::from(*text.get(at + index)?).to_digit(16);
                 Some((at..at + 3, vec![(digit(1)? << 4 | digit(2)?) as u8]))
             }
-            Escaping::LineEnds => Some((at - usize::from(text[..at].ends_with(b"\r"))..at + 1, Vec::new())),
+            EscapeSyntax::LineEnds => {
+                Some((at - usize::from(text[..at].ends_with(b"\r"))..at + 1, Vec::new()))
+            }
         }
     }
 }
@@ -118,20 +120,20 @@ mod tests {
     use proptest::prelude::*;
 
     /// Decodes byte by byte, and keeps an origin for each byte and for the end.
-    fn by_bytes(text: &[u8], origins: &[usize], escaping: Escaping) -> (Vec<u8>, Vec<usize>) {
+    fn by_bytes(text: &[u8], origins: &[usize], escaping: EscapeSyntax) -> (Vec<u8>, Vec<usize>) {
         let (mut content, mut decoded_origins) = (Vec::new(), Vec::new());
         let mut at = 0;
         while at < text.len() {
             let (length, bytes) = match (escaping, &text[at..]) {
-                (Escaping::LineEnds, [b'\r', b'\n', ..]) => (2, Vec::new()),
-                (Escaping::LineEnds, [b'\n', ..]) => (1, Vec::new()),
-                (Escaping::Percent, [b'%', high, low, ..])
+                (EscapeSyntax::LineEnds, [b'\r', b'\n', ..]) => (2, Vec::new()),
+                (EscapeSyntax::LineEnds, [b'\n', ..]) => (1, Vec::new()),
+                (EscapeSyntax::Percent, [b'%', high, low, ..])
                     if high.is_ascii_hexdigit() && low.is_ascii_hexdigit() =>
                 {
                     let digits = String::from_utf8(vec![*high, *low]).unwrap();
                     (3, vec![u8::from_str_radix(&digits, 16).unwrap()])
                 }
-                (Escaping::Json, rest) if let Some(length) = json::escape_length(rest) => {
+                (EscapeSyntax::Json, rest) if let Some(length) = json::escape_length(rest) => {
                     (length, json::unescape(&rest[..length]).into_owned())
                 }
                 (_, rest) => (1, vec![rest[0]]),
@@ -149,7 +151,7 @@ mod tests {
         fn decodes_as_a_scan_of_each_byte_does(
             text in r"([an5%\r\n\\]|%5[cC]|%0[aAd]|%25|\\u00e9|\\ud83d|\\ude00|\r\n|a{70}){0,16}",
             escapings in prop::collection::vec(
-                prop::sample::select(&[Escaping::Json, Escaping::Percent, Escaping::LineEnds][..]),
+                prop::sample::select(&[EscapeSyntax::Json, EscapeSyntax::Percent, EscapeSyntax::LineEnds][..]),
                 1..5,
             ),
         ) {

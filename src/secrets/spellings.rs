@@ -26,7 +26,7 @@
 
 use super::addresses::REDACTED;
 use super::credentials::is_base64;
-use super::decoded_text::{DecodedText, Escaping};
+use super::decoded_text::{DecodedText, EscapeSyntax};
 use resource_diff::normalize::base64_encoded;
 use std::collections::BTreeMap;
 use std::ops::{Bound, Range};
@@ -240,12 +240,12 @@ impl Spellings {
 
     /// The ranges of secrets in a string, verbatim or escaped by embedded documents.
     fn parts<'t>(&'t self, text: &'t [u8]) -> impl Iterator<Item = (Range<usize>, SecretSpelling)> + 't {
-        let unescaped = |level: &DecodedText<'t>| level.decoded(Escaping::Json);
+        let unescaped = |level: &DecodedText<'t>| level.decoded(EscapeSyntax::Json);
         let levels = std::iter::successors(Some(DecodedText::new(text)), unescaped).take(LEVELS);
         let spelled = |level: DecodedText<'t>| {
-            let joined = level.decoded(Escaping::LineEnds);
-            let joined_url = joined.as_ref().and_then(|joined| joined.decoded(Escaping::Percent));
-            [level.decoded(Escaping::Percent), joined_url, joined, Some(level)]
+            let joined = level.decoded(EscapeSyntax::LineEnds);
+            let joined_url = joined.as_ref().and_then(|joined| joined.decoded(EscapeSyntax::Percent));
+            [level.decoded(EscapeSyntax::Percent), joined_url, joined, Some(level)]
         };
 
         levels.flat_map(spelled).flatten().flat_map(move |level| {

@@ -1,6 +1,6 @@
 //! Recognizes an old value that is only the digest of the content. A fix that copied it would deploy the digest.
 
-use crate::providers::stored_digest::is_encoded_digest;
+use crate::model::is_encoded_digest;
 use json_diff::diff::Side;
 use json_diff::path::{Path, Step};
 use resource_diff::decide::SiteContext;

@@ -34,9 +34,9 @@ struct RequotedSide {
 
 /// The occurrences of each ambiguous word under the same keys, in document order. List indexes are left out, so
 /// that an element may move.
-type Occurrences = BTreeMap<(Vec<String>, String), Vec<Occurrence>>;
+type ScalarOccurrences = BTreeMap<(Vec<String>, String), Vec<ScalarOccurrence>>;
 
-struct Occurrence {
+struct ScalarOccurrence {
     node: NodeId,
     is_bare: bool,
 }
@@ -118,12 +118,12 @@ fn typed_json(word: &str) -> Option<String> {
 }
 
 /// Parses a text, and finds its ambiguous values.
-fn read(yaml: &str) -> Option<(Document, Occurrences)> {
+fn read(yaml: &str) -> Option<(Document, ScalarOccurrences)> {
     let document = read_container(to_lossless_json(yaml).ok()?)?;
     let spelled = read_container(to_spelled_json(yaml).ok()?)?;
 
     // Both conversions write the same tree, so their children correspond by position.
-    let mut found = Occurrences::new();
+    let mut found = ScalarOccurrences::new();
     let mut pending = vec![(Vec::new(), Cursor::root(&document), Cursor::root(&spelled))];
     while let Some((keys, value, spelling)) = pending.pop() {
         for (element, spelling) in value.elements().zip(spelling.elements()).rev() {
@@ -137,7 +137,7 @@ fn read(yaml: &str) -> Option<(Document, Occurrences)> {
         let Some(text) = spelling.str() else { continue };
         let word = text.trim_suffix('\t').trim_suffix(' ');
         if is_ambiguous(word) {
-            let occurrence = Occurrence { node: value.location().1, is_bare: word == text };
+            let occurrence = ScalarOccurrence { node: value.location().1, is_bare: word == text };
             found.entry((keys, word.to_owned())).or_default().push(occurrence);
         }
     }

@@ -11,7 +11,6 @@
 
 use super::added_keys::without_indexes;
 use super::comparison::{decide_documents, touched_keys};
-use super::live::LiveObject;
 use super::places::{Places, live_place};
 use crate::compare::{OldRole, canonical_text};
 use crate::decide::{DecidedSites, SiteContext, SiteDecision, sorted_names};
@@ -23,6 +22,15 @@ use json_diff::kinds::Dialect;
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+
+/// The service's parsed responses.
+#[derive(Clone, Debug)]
+pub struct LiveObject {
+    /// The response now.
+    pub now: Rc<Document>,
+    /// The response after the last successful creation or update.
+    pub after_apply: Option<Rc<Document>>,
+}
 
 /// Compares a response with one side of the edits.
 pub fn deviations(

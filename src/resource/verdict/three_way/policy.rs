@@ -72,22 +72,12 @@ const LATEST: &[PolicyRule] = &[
     backend_default,
     same_by_words,
     missing_in_remote,
-    settled_by_facts,
     cost_unless_local,
 ];
 
 /// The earlier policy: an object with only defaults is a change, and so is a value that the API never returns.
-const EARLIER: &[PolicyRule] = &[
-    reset,
-    already_set_earlier,
-    empty,
-    ignored,
-    out_of_scope,
-    backend_default_value,
-    same_by_words,
-    settled_by_facts,
-    cost,
-];
+const EARLIER: &[PolicyRule] =
+    &[reset, already_set_earlier, empty, ignored, out_of_scope, backend_default_value, same_by_words, cost];
 
 /// Decides by the user's override, then the policy, then the plan, and defaults to an update. Returns `None` if
 /// the reason hides the difference.
@@ -183,8 +173,12 @@ fn ignored(difference: &JoinedDifference) -> Option<PolicyDecision> {
 /// Scope keywords that apply only to remote values.
 const SERVICE_SCOPES: [Scope; 4] = [Scope::Computed, Scope::Optional, Scope::AllowExtra, Scope::IgnoreKeys];
 
-/// A remote-only value that a scope keyword excludes.
+/// A value that provider facts exclude, or a remote-only one that a scope keyword does.
 fn out_of_scope(difference: &JoinedDifference) -> Option<PolicyDecision> {
+    if let (Some(source), None) = (&difference.settled_by_facts, &difference.same_by_words) {
+        return Some(skip(PolicyStep::Ignored, source));
+    }
+
     let [None, Some((_, classification))] = difference.found else { return None };
     if !matches!(classification, Classification::Computed | Classification::Ignored(SettledBy::Scope)) {
         return None;
@@ -239,10 +233,6 @@ fn same_by_words(difference: &JoinedDifference) -> Option<PolicyDecision> {
 fn missing_in_remote(difference: &JoinedDifference) -> Option<PolicyDecision> {
     let is_missing = difference.is_write_only() && !difference.is_local;
     is_missing.then(|| skip(PolicyStep::MissingInRemote, "missing_in_remote"))
-}
-
-fn settled_by_facts(difference: &JoinedDifference) -> Option<PolicyDecision> {
-    difference.settled_by_facts.as_deref().map(|source| skip(PolicyStep::Ignored, source))
 }
 
 fn cost_unless_local(difference: &JoinedDifference) -> Option<PolicyDecision> {
