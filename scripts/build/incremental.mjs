@@ -42,7 +42,8 @@ export function buildIncrementally({ page, bundles = true, diff = true }) {
   step("scripts", SCRIPT_INPUTS, buildTypeScript);
   if (diff) step("diff", [...SCRIPT_INPUTS, join(bindingsFolder, "diff.js")], bundleDiff);
   step("element", ELEMENT_INPUTS, placeElement);
-  if (page) step("page", [...ELEMENT_INPUTS, "docs", "SECURITY.md", "CHANGELOG.md", wasmFile], buildPage);
+  const manual = ["docs", "SECURITY.md", "CHANGELOG.md", "UPGRADING.md"];
+  if (page) step("page", [...ELEMENT_INPUTS, ...manual, wasmFile], buildPage);
 }
 
 /**

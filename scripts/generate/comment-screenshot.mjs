@@ -18,7 +18,7 @@ const args = [
   "examples/modules/plan.json",
   "--markdown",
   "--fail-on",
-  "data-loss",
+  "stateful",
 ];
 const { stdout } = spawnSync(process.execPath, args, { cwd: root, encoding: "utf8" });
 const comment = new MarkdownIt({ html: true }).render(stdout);

@@ -193,7 +193,7 @@ const USAGE: &str = r#"
 | `env[name="PORT"].value` | A property of one element in a `keyed` list |
 | `policy.Statement[*].Action` | A value inside a string, if `policy` has a keyword such as `json` or `yaml`. [`secret`](#paths-of-secrets) needs neither. |
 
-Only `secret` has a recursive wildcard, and any other rule with `**` is refused. With [`live`](javascript.md#with-a-live-object), `diff` accepts
+Only `secret` has a recursive wildcard, and any other rule with `**` is refused. With [`live`](diff.md#with-a-live-object), `diff` accepts
 `"3"` for `3` in a response at any depth, without a rule. Otherwise, `"*": "string"` covers top-level properties, and `"limits.*": "string"`
 covers the members of `limits`. If a deeper mismatch would force replacement, `diff` throws and names the rule to add. Keep a path's other
 keywords, as in `"*": ["string", "immutable"]`. A scalar with its own normalizer needs `string` last. These rules also apply inside `json`

@@ -74,7 +74,7 @@ test("every page is in the menu", () => {
 });
 
 test("links in the repository's documents resolve, in the package too", () => {
-  for (const file of ["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "SECURITY.md", "CHANGELOG.md"]) {
+  for (const file of readdirSync(".").filter((name) => name.endsWith(".md"))) {
     const links = [...read(file).matchAll(/\]\((?!https?:)([^)#]+)/g)].map(([, path = ""]) => path);
     const missing = (folder: string) => links.filter((path) => !existsSync(join(folder, path)));
     expect(missing(join(import.meta.dirname, "..", ".."))).toEqual([]);
@@ -90,9 +90,8 @@ const REACT = `declare module "react" {
 }`;
 
 const NODE = `declare const process: { exitCode?: number; env: Record<string, string | undefined> };
-declare module "node:fs/promises" {
-  export function readFile(path: string): Promise<Uint8Array>;
-  export function writeFile(path: string, text: string): Promise<void>;
+declare module "node:fs" {
+  export function readFileSync(path: string, encoding: "utf8"): string;
 }`;
 
 /** The types of Pulumi's SDK that the documentation uses. */
@@ -124,7 +123,7 @@ test("code samples compile in strict mode", () => {
   }
   writeFileSync(join(folder, "normalize.ts"), toTypeScript({ "*": { name: "immutable" } }));
   writeFileSync(join(folder, "provider.ts"), sample("docs/providers.md", "export const provider"));
-  writeFileSync(join(folder, "decide.ts"), sample("docs/javascript.md", "export const unwrap"));
+  writeFileSync(join(folder, "entries.mjs"), sample("docs/plans.md", "export const entries"));
   writeFileSync(join(folder, "react.d.ts"), REACT);
   writeFileSync(join(folder, "pulumi.d.ts"), PULUMI);
   writeFileSync(join(folder, "node.d.ts"), NODE);
@@ -155,8 +154,8 @@ describe("search", async () => {
     ["replace_triggered_by", "replacements.html#replace_triggered_by"],
     ["privacy", "security.html#guarantees"],
     ["Installation", "installation.html#install-whyreplace"],
-    ["gitlab", "pipeline.html#gitlab-ci"],
-    ["monor", "pipeline.html#monorepos"],
+    ["gitlab", "ci-systems.html#gitlab-ci"],
+    ["monor", "ci-systems.html#monorepos"],
     ["perpetaul", "replacements.html#perpetual-diffs"],
     ["create_before_destroy", "replacements.html#create_before_destroy"],
     ["prevent_destroy", "replacements.html#prevent_destroy"],
@@ -165,11 +164,11 @@ describe("search", async () => {
     ["import", "replacements.html#imports"],
     ["ignore_changes", "replacements.html#ignore_changes"],
     ["exit codes", "command-line.html#exit-codes"],
-    ["azure devops pipelines", "pipeline.html#other-runners"],
+    ["azure devops pipelines", "ci-systems.html#other-runners"],
     ["iam-policy", "rules.html#iam-policy"],
     ["ForceNew", "replacements.html#avoid-a-replacement"],
-    ["old and new json", "old-and-new.html#getting-old-and-new-json"],
-    ["compare yaml", "old-and-new.html#compare-yaml-files"],
+    ["old and new json", "input-formats.html#getting-old-and-new-json"],
+    ["compare yaml", "input-formats.html#compare-yaml-files"],
     ["mark a key as immutable", "old-and-new.html#mark-a-key-as-immutable"],
     ["known after apply", "replacements.html#known-after-apply"],
   ])("the first result for %s is its guide", (query, href) => {
@@ -177,8 +176,8 @@ describe("search", async () => {
   });
 
   test.each([
-    ["approve a change", "gates.html"],
-    ["ignore a key", "old-and-new.html"],
+    ["approve a change", "pipeline.html"],
+    ["ignore a key", "verdicts.html"],
     ["rename without destroying", "renames.html"],
     ["hide a secret", "reports.html"],
     ["review a terraform plan", "terraform.html"],
@@ -230,7 +229,7 @@ describe("search", async () => {
   test.each(["", " ", "?"])("%j finds nothing", (query) => expect(search(query)).toEqual([]));
 
   test("a word that no section has does not empty the results", () => {
-    expect(search("monorepos zeppelin")[0]?.href).toBe("pipeline.html#monorepos");
+    expect(search("monorepos zeppelin")[0]?.href).toBe("ci-systems.html#monorepos");
   });
 
   test("a heading is not indexed under the previous section", () => {

@@ -15,10 +15,10 @@ const markdown = new MarkdownIt({ html: true });
 const inputsOf = (host: Hosted) =>
   host.element().evaluate((element) => ["old", "new", "rules"].map((name) => Reflect.get(element, name)));
 
-/** The first sample in a file that has the element. */
+/** The first Markdown sample in a file. */
 function snippetIn(file: string): string {
   const tokens = markdown.parse(readFileSync(file, "utf8"), {});
-  const sample = tokens.find(({ type, content }) => type === "fence" && content.includes("<why-replace"));
+  const sample = tokens.find(({ type, info }) => type === "fence" && info === "md");
   return sample?.content ?? expect.fail(`${file} has no snippet`);
 }
 
@@ -30,7 +30,7 @@ test("the README's snippet shows its verdict", { tags: "journey" }, async () => 
   expect(await host.page.locator("why-replace > pre").isVisible()).toBe(false);
 });
 
-test("the guide opens with the same snippet", () => {
+test("the guide has the same snippet", () => {
   expect(snippetIn("docs/element.md")).toBe(snippetIn("README.md"));
 });
 

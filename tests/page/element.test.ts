@@ -616,7 +616,9 @@ describe("the manifest", () => {
   }
   const { declarations } = JSON.parse(readFileSync("www/custom-elements.json", "utf8")).modules[0];
   const names = (kind: string): string[] => declarations[0][kind].map(({ name }: Named) => name).sort();
-  const documented = readFileSync("docs/element.md", "utf8");
+  const documented = ["element", "element-reference"]
+    .map((page) => readFileSync(`docs/${page}.md`, "utf8"))
+    .join("");
 
   test("has the properties and attributes of the class", () =>
     within({ body: "" }, async (host) => {

@@ -28,10 +28,12 @@ export const SUBJECTS: Record<string, Record<string, string>> = {
   },
   "old-and-new.html": {
     "compare-two-documents": "JSON files, before and after",
-    verdicts: "likely, update in place or replace",
     "mark-a-key-as-immutable": "forces replacement",
+    "start-from-an-api-response": "server defaults, extra, computed, read-only keys",
+  },
+  "verdicts.html": {
+    actions: "likely, update in place or replace",
     "ignore-a-key": "ignore noisy keys, tags, timestamps",
-    "an-api-response-against-its-inputs": "server defaults, extra, computed, read-only keys",
   },
   "reports.html": {
     "read-and-share-a-report": "verbose, show all, full output, truncated, hidden details",
@@ -53,32 +55,35 @@ export const SUBJECTS: Record<string, Record<string, string>> = {
   },
   "renames.html": { "declaring-a-rename": "moved block, state mv, Pulumi aliases, module" },
   "pipeline.html": {
+    "fail-on-a-dangerous-change": "--fail-on, fail the build, block, CI pipeline, gate",
+    "approve-a-change": "allow file, exception, intended replacement, bypass gate",
     "comment-on-a-pull-request": "PR, Markdown, CI",
     "github-actions": "workflow, PR comment",
+  },
+  "ci-systems.html": {
     "gitlab-ci": "merge request, MR",
     "network-failures": "proxy, retry",
     "other-runners": "Azure DevOps Pipelines, Jenkins, Bitbucket, CircleCI",
     monorepos: "Terragrunt, several stacks, plans, workspaces, environments",
   },
   "gates.html": {
-    "block-and-approve-changes": "--fail-on, fail the build, CI pipeline, gate",
     "choosing-a-gate": "--fail-on conditions, delete, replace, data loss, stateful",
-    "approve-a-change": "allow file, exception, intended replacement, bypass gate",
     "exempting-routine-changes": "--only, --except, resource type, gate",
   },
   "javascript.html": {
     "use-it-from-javascript": "library, SDK, programmatically",
+    "decide-an-action": "diff(), whyreplace/diff, diff engine, planner",
+  },
+  "plans.html": {
     "show-your-tools-plan": "custom deployment tool, review()",
     "preview-a-plan-in-your-application": "toAlerts(), portal, React",
-    "deciding-an-action": "diff(), whyreplace/diff, diff engine, planner",
-    "explaining-a-change": "compare()",
   },
   "providers.html": {
     "write-a-pulumi-provider": "dynamic provider",
     "2-generate-the-module": "diff function, Python, TypeScript, code generation",
   },
-  "element.html": {
-    "embed-a-playground": "web component, widget, documentation site, blog",
+  "element.html": { "embed-a-playground": "web component, widget, documentation site, blog" },
+  "element-reference.html": {
     styling: "theme, dark mode, CSS",
     "content-security-policy": "CSP",
     "hosting-the-page": "self-host, deploy, static site, offline",
@@ -128,8 +133,6 @@ export const SUBJECTS: Record<string, Record<string, string>> = {
     guarantees: "privacy, upload, telemetry, send plan or data, network, offline, safe, secrets",
     "undeclared-secrets": "leak",
   },
-  "changelog.html": {
-    changelog: "new version, release notes, history",
-    upgrading: "what is new since an earlier version, migration steps",
-  },
+  "changelog.html": { changelog: "new version, release notes, history" },
+  "upgrading.html": { upgrading: "what is new since an earlier version, migration steps" },
 };

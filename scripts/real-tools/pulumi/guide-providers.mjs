@@ -21,7 +21,11 @@ const GUIDE = "docs/providers.md";
 export const PROVIDERS = {
   TypeScript: (harness, program) => inTypeScript(harness, program, 'export { diff } from "./normalize";'),
   package: (harness, program) =>
-    inTypeScript(harness, program, withRules(sample(GUIDE, "diff(inputsIn("), program.rules)),
+    inTypeScript(
+      harness,
+      program,
+      withRules(sample("docs/generated-code.md", "diff(inputsIn("), program.rules),
+    ),
   Python: inPython,
 };
 

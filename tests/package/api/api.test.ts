@@ -857,7 +857,7 @@ describe("with memory for 16 MB", () => {
   });
 });
 
-const EXAMPLES = ["README.md", "docs/api.md", "docs/providers.md"].flatMap((file) => {
+const EXAMPLES = ["README.md", "docs/api.md"].flatMap((file) => {
   const text = readFileSync(join(import.meta.dirname, "..", "..", "..", file), "utf8");
   // tests/cli/manual-outputs.test.ts runs the programs that are followed by their output.
   const blocks = text.matchAll(/```js\n((?:(?!```).*\n)*)```(?!\n\nIt prints:)/g);

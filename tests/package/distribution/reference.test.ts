@@ -40,12 +40,12 @@ test.each([
 });
 
 test.each([
-  ["CommonOptions", "javascript.md", "diff/types.d.ts"],
-  ["WithLive", "javascript.md", "diff/types.d.ts"],
-  ["Diff", "javascript.md", "generated/types.d.ts"],
-  ["TypeMismatch", "api.md", "generated/types.d.ts"],
-])("every member of %s is documented in %s", (name, page, file) => {
-  expectDocumented(page, membersOf(name, file));
+  ["CommonOptions", "diff/types.d.ts"],
+  ["WithLive", "diff/types.d.ts"],
+  ["Diff", "generated/types.d.ts"],
+  ["TypeMismatch", "generated/types.d.ts"],
+])("every member of %s is in the reference of diff", (name, file) => {
+  expectDocumented("diff.md", membersOf(name, file));
 });
 
 test("every flag is documented", () => {

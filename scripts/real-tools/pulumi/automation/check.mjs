@@ -39,7 +39,7 @@ export async function check(harness) {
   project.write("infra/index.js", PROGRAM);
   await project.output("cd infra && pulumi stack init prod && pulumi up --yes --skip-preview");
 
-  const code = sample("docs/javascript.md", "LocalWorkspace");
+  const code = sample("docs/plans.md", "LocalWorkspace");
   project.write("package.json", "{}");
   project.write("local.mts", code);
   project.write("inline.mts", code.replace('workDir: "infra"', INLINE));

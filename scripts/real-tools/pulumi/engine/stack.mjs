@@ -9,7 +9,7 @@ import { fileURLToPath } from "node:url";
 import { root } from "../../../process.mjs";
 
 const PROVIDER = fileURLToPath(new URL("provider.py", import.meta.url));
-const PAGES_WITH_RECIPES = ["docs/pipeline.md", "docs/pulumi.md"];
+const PAGES_WITH_RECIPES = ["docs/ci-systems.md", "docs/pulumi.md"];
 
 const PREVIEWS = {
   json: "pulumi preview --json",

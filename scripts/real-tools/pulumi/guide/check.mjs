@@ -66,7 +66,7 @@ async function inTypeScript(harness, url) {
   project.copy(new URL("index.ts", import.meta.url), "index.ts");
   project.write("normalize.ts", toTypeScript(RULES));
   project.write("provider.ts", sample(GUIDE, "export const provider"));
-  project.write("packaged.ts", sample(GUIDE, "diff(inputsIn("));
+  project.write("packaged.ts", sample("docs/generated-code.md", "diff(inputsIn("));
   return project;
 }
 

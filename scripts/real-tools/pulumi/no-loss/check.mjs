@@ -1,5 +1,5 @@
 // @ts-check
-// The provider of examples/pulumi-provider, and that of "Using the package" in docs/providers.md, lose no topic
+// The provider of examples/pulumi-provider, and that of "Using the package" in the manual, lose no topic
 // in a refresh or a replacement.
 
 import { readFileSync } from "node:fs";
@@ -106,7 +106,7 @@ async function withGuide(harness, url) {
   project.copy(new URL("index.ts", import.meta.url), "index.ts");
   project.write("normalize.ts", toTypeScript({ "*": SERVICE_RULES }));
   project.write("provider.ts", sample(GUIDE, "export const provider"));
-  project.write("packaged.ts", withRules(sample(GUIDE, "diff(inputsIn("), SERVICE_RULES));
+  project.write("packaged.ts", withRules(sample("docs/generated-code.md", "diff(inputsIn("), SERVICE_RULES));
   return project;
 }
 
