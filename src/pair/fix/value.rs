@@ -108,7 +108,7 @@ impl EditedValue<'_, '_> {
         mismatches: &Mismatches,
         path: &Path,
     ) -> Option<Conversions> {
-        if !mismatches.are_below(path) || !self.is_editable(differences) {
+        if !mismatches.are_below(path) || !self.is_editable(differences) || self.holds_digest() {
             return None;
         }
         mismatches.convert(differences, &self.context, &self.parts, self.is_masked(differences))
@@ -167,21 +167,30 @@ impl EditedValue<'_, '_> {
 
     /// Whether Old says what New should have here.
     fn is_editable(&self, differences: &PairDifferences) -> bool {
+        let SiteContext { documents, old, .. } = self.context;
+
         // Do not copy from a live resource into a CloudFormation template. That changes the template, which
         // can itself replace the resource.
         !differences.is_live_against_template
             && !self.parts.iter().any(|part| part.is_unmatched || part.is_already_live)
-            && !self.holds_digest()
+            && !old.is_some_and(|old| holds_stored_digest(documents.old, old, &self.context.path()))
     }
 
     /// Whether Old has a digest in place of some content.
     fn holds_digest(&self) -> bool {
-        let SiteContext { documents, old, .. } = self.context;
-        let mut inner = self.parts.iter().filter_map(|part| part.context.as_ref());
+        has_old_digest(&self.context)
+            || self.parts.iter().filter_map(|part| part.context.as_ref()).any(has_old_digest)
+    }
 
-        old.is_some_and(|old| holds_stored_digest(documents.old, old, &self.context.path()))
-            || has_old_digest(&self.context)
-            || inner.any(has_old_digest)
+    /// A revert of only the forcing rows leaves a digest in another row alone.
+    fn would_copy_digest(&self, differences: &PairDifferences) -> bool {
+        if !self.holds_digest() {
+            return false;
+        }
+
+        let forcing = self.parts.iter().filter(|part| part.forces_as_written);
+        let forces_by_digest = forcing.filter_map(|part| part.context.as_ref()).any(has_old_digest);
+        forces_by_digest || !self.reverts_without_keys(differences, &self.context.path())
     }
 
     /// When to restore the old value; `None` if the fix leaves it.
@@ -206,7 +215,7 @@ impl EditedValue<'_, '_> {
         let is_spurious =
             self.parts.iter().all(|part| is_noise(differences, part)) || self.is_blank_computed();
         let would_erase_edit = self.is_reshaped() && self.has_inner_edit;
-        if is_spurious && !is_line_diff && !would_erase_edit && !self.has_open_key() {
+        if is_spurious && !is_line_diff && !would_erase_edit && !self.has_open_key() && !self.holds_digest() {
             return Some(FixWhen::Recommended);
         }
         (may_undo && self.forces() && self.can_revert(differences)).then_some(FixWhen::IfUnintended)
@@ -256,7 +265,7 @@ impl EditedValue<'_, '_> {
     }
 
     pub fn can_revert(&self, differences: &PairDifferences) -> bool {
-        if self.copies_open_key || self.would_replace_reference() || self.holds_digest() {
+        if self.copies_open_key || self.would_replace_reference() || self.would_copy_digest(differences) {
             return false;
         }
         if self.context.old.is_some_and(|old| is_masked_by_service(self.context.documents.old, old)) {
