@@ -3,8 +3,8 @@
 import type { RichText } from "#package/view/types.js";
 import { assumptionInReport, mayAssumeSilently } from "../report/assumption.js";
 import type { PairResult, ResourceDetail } from "../report/types.js";
-import type { RuleEditor } from "../rules/controller.js";
-import { isAssumedMutable } from "../rules/mutability.js";
+import type { RuleEditor } from "./controller.js";
+import { isAssumedMutable } from "./mutability.js";
 
 /** May be empty. */
 export function assumptionOf(rules: RuleEditor, pair: PairResult, detail: ResourceDetail): RichText {
