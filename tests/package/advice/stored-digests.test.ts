@@ -43,10 +43,11 @@ test("a script, and a digest in another attribute, keep their undo", () => {
 
 describe("a digest in Old", () => {
   const hex = createHash("sha256").update("select 1").digest("hex");
-  const fixOf = (old: unknown, now: unknown, rules: object) =>
+  const fixOf = (old: unknown, now: unknown, rules: Record<string, string | string[]>) =>
     compare({ title: "Sales", body: old }, { title: "Revenue", body: now }, { rules: { "*": rules } })
       .conclusion.fix;
-  const editsOf = (old: unknown, now: unknown, rules: object) => fixOf(old, now, rules)?.edits ?? [];
+  const editsOf = (old: unknown, now: unknown, rules: Record<string, string | string[]>) =>
+    fixOf(old, now, rules)?.edits ?? [];
 
   test.each([
     ["hashed", `sha256:${hex}`, { body: ["hashed", "ignore-remote", "immutable"] }],
@@ -70,9 +71,9 @@ describe("a digest in Old", () => {
       rules: { "*": rules },
     }).resources;
 
-    expect(same.fixes.map(({ kind }) => kind)).not.toContain("keep");
-    expect(edited.fixes).toContainEqual(expect.objectContaining({ kind: "keep", snippets: [] }));
-    expect(JSON.stringify([same.fixes, edited.fixes])).not.toContain(hex);
+    expect(same?.fixes.map(({ kind }) => kind)).not.toContain("keep");
+    expect(edited?.fixes).toContainEqual(expect.objectContaining({ kind: "keep", snippets: [] }));
+    expect(JSON.stringify([same?.fixes, edited?.fixes])).not.toContain(hex);
   });
 
   test("is not copied without a rule, if it is the hash of New", () => {

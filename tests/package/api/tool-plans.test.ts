@@ -191,7 +191,7 @@ describe("an entry without an action", () => {
   test("shares one warning with the others, in every output and in a saved report", () => {
     const stated = { ...resized, address: "stated", action: "update" };
     const plan = review([resized, stated, { ...resized, address: "spare" }, { address: "added", new: {} }]);
-    const [{ message }] = warnings(plan);
+    const message = warnings(plan)[0]?.message ?? "";
 
     expect(message.match(/`\w+`/g)).toEqual(["`worker`", "`spare`"]);
     expect(toAlerts(plan)).toMatchObject([{ level: "warning" }]);

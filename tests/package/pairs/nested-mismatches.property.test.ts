@@ -129,7 +129,7 @@ test.each([
   ["a comment", "mode: a # why", "mode: a"],
   ["the key of a comment", "a: b # pinned\nc: d", "a: b\nc: d # pinned"],
   ["the line of a comment", "# pinned\na: b\nc: d", "a: b\n# pinned\nc: d"],
-  ["quotes", 'country: "NO"', "country: NO"],
+  ["quotes", 'country: "SE"', "country: SE"],
   ["a quoted key", '"on": a', "on: a"],
   ["a trailing zero", "tag: 1.10", "tag: 1.1"],
   ["a tag", "mode: !!str a", "mode: a"],
@@ -138,6 +138,13 @@ test.each([
   const { rows, conclusion } = compared([`limit: 5\n${old}\n`, `limit: "5"\n${now}\n`]);
 
   expect(rows?.map(({ path }) => path)).toEqual(["host.limit", "host"]);
+  expect(conclusion.fix).toBeNull();
+});
+
+test("YAML with a word that loses its quotes has a second mismatch, and is not copied", () => {
+  const { rows, conclusion } = compared(['limit: 5\ncountry: "NO"\n', 'limit: "5"\ncountry: NO\n']);
+
+  expect(rows?.map(({ path }) => path)).toEqual(["host.limit", "host.country"]);
   expect(conclusion.fix).toBeNull();
 });
 

@@ -1,7 +1,7 @@
 // In a YAML string, `off` against `"off"` is a type mismatch, although the keyword `yaml` equates them.
 
 import { describe, expect, test } from "vitest";
-import { compare, isTypeMismatch, review, toText } from "whyreplace";
+import { compare, type Finding, isTypeMismatch, type Resource, review, toText } from "whyreplace";
 
 const settings = (value: string, rest = "replicas: 2") => `proxy:\n  ${rest}\n  buffering: ${value}\n`;
 
@@ -13,9 +13,11 @@ function planned(type: string, before: object, after: object) {
 
 const release = (old: string, now: string) => planned("helm_release", { values: [old] }, { values: [now] });
 
-const suggestionsOf = ({ findings }) => findings.flatMap(({ suggestion }) => suggestion ?? []);
+type Explained = { findings: readonly Finding[] };
 
-const suggestedWords = (resource) => suggestionsOf(resource).flatMap(({ rule }) => rule);
+const suggestionsOf = ({ findings }: Explained) => findings.flatMap(({ suggestion }) => suggestion ?? []);
+
+const suggestedWords = (resource: Explained) => suggestionsOf(resource).flatMap(({ rule }) => rule);
 
 describe.each([
   ["off", "false"],
@@ -32,10 +34,10 @@ describe.each([
     ["gains", bare, quoted, [typed, `"${word}"`]],
     ["loses", quoted, bare, [`"${word}"`, typed]],
   ])("is a real change in Helm values if it %s its quotes", (_, old, now, values) => {
-    const [resource] = release(old, now).resources;
+    const resource = release(old, now).resources[0] as Resource;
 
     expect(resource.reallyChanges).toBe("yes");
-    expect(resource.rows.map((row) => [row.path, row.old.text, row.new.text, row.reallyChanges])).toEqual([
+    expect(resource.rows.map((row) => [row.path, row.old?.text, row.new?.text, row.reallyChanges])).toEqual([
       ["values[0].proxy.buffering", ...values, "yes"],
     ]);
     expect(resource.rows.every(isTypeMismatch)).toBe(true);
@@ -51,14 +53,14 @@ describe.each([
 });
 
 test("a manifest's word is a real change too", () => {
-  const [old, now] = ["NO", "'NO'"].map((value) => ({ yaml_body: `data:\n  country: ${value}\n` }));
-  const [{ rows }] = planned("kubectl_manifest", old, now).resources;
+  const side = (value: string) => ({ yaml_body: `data:\n  country: ${value}\n` });
+  const rows = planned("kubectl_manifest", side("NO"), side("'NO'")).resources[0]?.rows;
 
   expect(rows).toMatchObject([{ path: "yaml_body.data.country", cause: "type", reallyChanges: "yes" }]);
 });
 
 test("a number in base 60 is left open, because Helm reads it as a string", () => {
-  const [resource] = release(settings("22:22"), settings('"22:22"')).resources;
+  const resource = release(settings("22:22"), settings('"22:22"')).resources[0] as Resource;
 
   expect(resource.rows).toMatchObject([{ path: "values[0]", reallyChanges: "unknown" }]);
   expect(suggestedWords(resource)).toEqual([]);
@@ -67,7 +69,7 @@ test("a number in base 60 is left open, because Helm reads it as a string", () =
 test("another edit keeps its own row and words", () => {
   const report = compare({ config: settings("off", "gzip: off") }, { config: settings("'off'", "gzip: on") });
 
-  expect(report.rows.map((row) => [row.path, row.old.text, row.new.text, isTypeMismatch(row)])).toEqual([
+  expect(report.rows.map((row) => [row.path, row.old?.text, row.new?.text, isTypeMismatch(row)])).toEqual([
     ["config.proxy.gzip", '"off"', '"on"', false],
     ["config.proxy.buffering", "false", '"off"', true],
   ]);

@@ -61,7 +61,8 @@ function randomPair(seed: number, hasContainer: boolean) {
 
   if (hasContainer) {
     const [own, path, ...values] = pick(CONTAINERS);
-    [old.box, now.box] = [values[0], pick(values)];
+    Object.assign(old, { box: values[0] });
+    Object.assign(now, { box: pick(values) });
     Object.assign(rules, own, { [path]: [...(own[path] ?? []), pick(["mutable", "immutable"])] });
   }
   return { old, now, rules, bare };
@@ -158,8 +159,10 @@ test("a response that deletes first sets the order", () => {
 });
 
 describe("Pulumi's own keys", () => {
-  const sides = (key: string, values: unknown[]) =>
-    values.map((value) => ({ name: "a", [key]: value })) as [Fields, Fields];
+  const sides = (key: string, [old, now]: unknown[]): [Fields, Fields] => [
+    { name: "a", [key]: old },
+    { name: "a", [key]: now },
+  ];
 
   test.each<[key: string, values: unknown[]]>([
     ["__provider", ["code-1", "code-2"]],
