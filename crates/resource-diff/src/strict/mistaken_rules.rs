@@ -12,7 +12,7 @@
 
 use super::comparison::decide_again;
 use super::confirmed_edits::cancel_replacements;
-use super::live::LiveObject;
+use super::deviations::LiveObject;
 use super::rule_set::EntryRules;
 use crate::decide::{DecidedSites, SiteDecision};
 use crate::mistakes::{Repair, repaired, repairs};
