@@ -20,7 +20,7 @@ const STACK_TYPE = "pulumi:pulumi:Stack";
 /** `aws:s3:Bucket`, `aws:*` or `AWS::S3::Bucket`, but not `aws:s3:Bucket::logs` or `aws:s3:Bucket logs`. */
 const TYPE_PATTERN = /^(?:[^:\s]+(?::[^:\s]+){1,2}|\w+(?:::[\w*]+)+)$/;
 
-/** What precedes the name in a URN, in `TYPE::NAME` and in `TYPE NAME`. */
+/** Matches the prefix of a URN, `TYPE::NAME` or `TYPE NAME`, up to the name. */
 const BEFORE_NAME = /^(?:.*::|[^:\s]+:\S+ )/s;
 
 /** Reports a name or a URN that may be that of a component around a resource that `wouldFail`. */

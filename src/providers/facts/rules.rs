@@ -71,7 +71,7 @@ struct RuleWriter<'f> {
     facts: &'f TypeFacts,
     old: &'f Document,
     new: &'f Document,
-    /// What the change starts from: the remote state, or else Old.
+    /// The prior state: the remote document if there is one, otherwise Old.
     prior: &'f Document,
     /// The length of the path to the resource's attributes.
     depth: usize,

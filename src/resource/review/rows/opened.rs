@@ -292,7 +292,7 @@ fn yaml_documents(
     Some([read(old)?, read(new)?]).filter(have_distinct_keys)
 }
 
-/// Of a repeated key, only the last value would be compared.
+/// Whether neither document has a duplicate key. Only the last value of such a key would be compared.
 fn have_distinct_keys(documents: &[Document; 2]) -> bool {
     documents.iter().all(|document| repeated_keys(document).is_empty())
 }
