@@ -5,6 +5,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { Session } from "node:inspector/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { setFlagsFromString } from "node:v8";
 import binaryen from "binaryen";
 import { afterAll } from "vitest";
 import { type Package, packed } from "./packed.js";
@@ -40,8 +41,13 @@ export async function countedPackage(): Promise<CountedPackage> {
   const counted = new WebAssembly.Module(reporting(readFileSync(join(installed, "whyreplace.wasm"))));
   const session = new Session();
   session.connect();
-  // Precise coverage would slow down the worker's later test files.
-  afterAll(() => session.disconnect());
+  // Coverage omits a function whose calls were all inlined, and that depends on when the compiler's thread finishes.
+  setFlagsFromString("--no-maglev-inlining --no-turbo-inlining");
+  // Both would slow down the worker's later test files.
+  afterAll(() => {
+    session.disconnect();
+    setFlagsFromString("--maglev-inlining --turbo-inlining");
+  });
   await session.post("Profiler.enable");
   await session.post("Profiler.startPreciseCoverage", { callCount: true, detailed: true });
   const whyreplace = await load();
