@@ -48,12 +48,7 @@ impl AsWritten {
             Rc::new(metadata),
         );
 
-        let mut verdict = decision.verdict(documents);
-        if let Some(by_rules) = three_way {
-            let shown = ThreeWay::new(documents, &decision, Rc::clone(&by_rules.remote));
-            let by_key = shown.with_undisplayed_keys(documents, &decision);
-            verdict = by_key.as_ref().unwrap_or(&shown).verdict(documents, &decision, verdict);
-        }
+        let verdict = decision.verdict_against(documents, three_way.map(|each| &each.remote));
         Some(AsWritten { decision, verdict })
     }
 }

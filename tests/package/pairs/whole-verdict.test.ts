@@ -191,6 +191,29 @@ describe("Pulumi's own keys", () => {
     expect(gate(report, { failOn: ["any"] }).result).toBe(result);
   });
 
+  describe("if the option is omitted", () => {
+    const [old, now] = sides("__provider", ["code-1", "code-2"]);
+    const rules = { "*": { name: "immutable" } };
+
+    test.each([
+      ["in Old", old, {}],
+      ["in the remote state", now, { remote: old }],
+    ])("the verdict throws for other code %s", (_, deployed, options) => {
+      expect(() => compare(deployed, now, { rules, ...options }).verdict).toThrow(/rulesApplied/);
+      expect(compare(deployed, now, { rules, ...options, rulesApplied: false }).verdict.action).toBe("update");
+    });
+
+    test.each<[string, Fields, Options, string]>([
+      ["the code is the same", old, { rules }, "no-op"],
+      ["another key decides", { ...now, name: "b" }, { rules }, "replace"],
+      ["a rule names the key", now, { rules: { "*": { __provider: "mutable" } } }, "update"],
+      ["there is a response", now, { rules, providerDiff: { changes: true } }, "update"],
+      ["there are no rules", now, {}, "update"],
+    ])("the verdict can be read if %s", (_, desired, options, action) => {
+      expect(compare(old, desired, options).verdict.action).toBe(action);
+    });
+  });
+
   test("with the rules applied, they are no drift", () => {
     const [now, remote] = sides("__provider", ["code-1", "code-2"]);
     expect(saved(now, now, { "*": ["immutable"] }, { rulesApplied: true, remote }).verdict.action).toBe(

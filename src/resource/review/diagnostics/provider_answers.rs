@@ -61,6 +61,10 @@ impl ProviderAnswers {
         }
     }
 
+    pub fn has_response(&self) -> bool {
+        self.response.is_some()
+    }
+
     /// The action that the engine derives from the response, or `None` if that needs unavailable inputs.
     pub fn stated(&self, documents: &Documents, decision: &ResourceDecision) -> Option<Stated> {
         if !self.is_complete {

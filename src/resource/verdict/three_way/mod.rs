@@ -74,6 +74,17 @@ pub struct StatedDecision {
     pub regardless_of_values: Option<(PolicyDecision, Classification)>,
 }
 
+impl ResourceDecision {
+    /// The verdict of this decision, or the three-way one if there is a remote state.
+    pub fn verdict_against(&self, documents: &Documents, remote: Option<&Rc<Document>>) -> Verdict {
+        let local = self.verdict(documents);
+        let Some(remote) = remote else { return local };
+
+        let shown = ThreeWay::new(documents, self, Rc::clone(remote));
+        shown.with_undisplayed_keys(documents, self).unwrap_or(shown).verdict(documents, self, local)
+    }
+}
+
 impl FieldDecision {
     fn new(
         difference: JoinedDifference,
