@@ -26,6 +26,9 @@ export function correctionsFor(type, schema, inspected) {
     }
     if (name.startsWith("local_authentication_") && type === "azurerm_log_analytics_workspace")
       return { presence: "d" };
+    // It is declared as computed, but the provider resets it if it is omitted.
+    if (name === "public_network_access" && type === "azurerm_storage_account")
+      return { presence: "", default: "Enabled" };
     // The provider adds `domain_name` to the names.
     if (name === "subject_alternative_names" && type === "aws_acm_certificate") return { isLenient: true };
     if (name === "version" && type === "helm_release") return { presence: "d" };

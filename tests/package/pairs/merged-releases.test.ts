@@ -153,6 +153,7 @@ describe("the bundled tables", () => {
   const bootDisk = (type: string, iops: number) => ({
     boot_disk: [{ initialize_params: [{ type, provisioned_iops: iops }] }],
   });
+  const replicated = (type: string) => ({ account_replication_type: type });
   const sqlDisk = (size: number) => ({ settings: [{ disk_autoresize: false, disk_size: size }] });
   const scopedDns = (enabled: boolean) => ({ network_interface: [{ enable_vpc_scoped_dns: enabled }] });
   const dualStack = (access: string) => ({ stack_type: "IPV4_IPV6", ipv6_access_type: access });
@@ -228,6 +229,34 @@ describe("the bundled tables", () => {
       { stack_type: "IPV4_ONLY" },
       dualStack("EXTERNAL"),
       UPDATE,
+    ],
+    [
+      "Azure's newest migrates to zones",
+      "azurerm_storage_account",
+      replicated("LRS"),
+      replicated("ZRS"),
+      OPEN,
+    ],
+    [
+      "neither migrates to regions too",
+      "azurerm_storage_account",
+      replicated("LRS"),
+      replicated("GZRS"),
+      REPLACE,
+    ],
+    [
+      "neither replaces for regions alone",
+      "azurerm_storage_account",
+      replicated("LRS"),
+      replicated("GRS"),
+      UPDATE,
+    ],
+    [
+      "only Azure's newest replaces",
+      "azurerm_resource_group",
+      { managed_by: "a" },
+      { managed_by: "b" },
+      OPEN,
     ],
   ])("%s", (_, type, old, now, expected) => {
     const report = compare(old, now, { type, facts, oldIs: "inputs" });

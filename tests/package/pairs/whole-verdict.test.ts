@@ -200,7 +200,9 @@ describe("Pulumi's own keys", () => {
       ["in the remote state", now, { remote: old }],
     ])("the verdict throws for other code %s", (_, deployed, options) => {
       expect(() => compare(deployed, now, { rules, ...options }).verdict).toThrow(/rulesApplied/);
-      expect(compare(deployed, now, { rules, ...options, rulesApplied: false }).verdict.action).toBe("update");
+      expect(compare(deployed, now, { rules, ...options, rulesApplied: false }).verdict.action).toBe(
+        "update",
+      );
     });
 
     test.each<[string, Fields, Options, string]>([
