@@ -31,3 +31,19 @@ describe("an empty value", () => {
     expect(compare({}, {}, { facts, type: "aws_vpc", remote }).verdict.action).toBe("update");
   });
 });
+
+test.each([
+  ["omitted", "a", undefined],
+  ["added", undefined, "a"],
+  ["changed", "a", "b"],
+])("a cluster-scoped object's %s namespace is no change", (_, old, now) => {
+  const role = (metadata: Fields) => ({
+    apiVersion: "rbac.authorization.k8s.io/v1",
+    kind: "ClusterRole",
+    metadata: { name: "reader", ...metadata },
+  });
+  const actions = [undefined, role({ uid: "u-1" })].map(
+    (remote) => compare(role({ namespace: old }), role({ namespace: now }), { facts, remote }).verdict.action,
+  );
+  expect(actions).toEqual(["no-op", "no-op"]);
+});

@@ -268,7 +268,7 @@ impl ObjectRules {
         let lacks_namespace =
             facts.root.child("metadata").is_some_and(|metadata| metadata.child("namespace").is_none());
         if lacks_namespace {
-            self.add_at("metadata.namespace", &["write-only"]);
+            self.add_at("metadata.namespace", &[r#"ignore("the kind is cluster-scoped")"#]);
         } else if is_cluster_scoped(new)
             || (self.role == LiveRole::Old && added_namespace(old, new).is_some())
         {
