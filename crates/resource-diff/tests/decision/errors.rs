@@ -119,6 +119,7 @@ const MISTAKES: &[[&str; 4]] = &[
     ["an index on an object", r#"{"*": {"a[0]": "immutable"}}"#, "{}", r#"{"a": {"hunter2": 1}}"#],
     ["a step into a string", r#"{"*": {"a.b": "immutable"}}"#, "{}", r#"{"a": "hunter2"}"#],
     ["a path in another notation", r#"{"*": {"$.name": "immutable"}}"#, "{}", "{}"],
+    ["a recursive descent", r#"{"*": {"$..name": "string"}}"#, "{}", "{}"],
     ["keywords in the wrong order", r#"{"*": {"v": ["semver", "version-prefix"]}}"#, "{}", "{}"],
     ["a decimal or a version", r#"{"*": {"v": "increase-only"}}"#, r#"{"v": "14.9"}"#, r#"{"v": "14.10"}"#],
     [
