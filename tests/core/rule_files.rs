@@ -278,6 +278,7 @@ fn rules_without_a_type_are_no_file_of_another_tool() {
         (json!({"name": "immutable", "resources": "mutable"}), false),
         (json!({"name": "immutable", "resources": {"limits": "mutable"}}), false),
         (json!({"name": "immutable", "resources": {"limits": {"cpu": "mutable"}}}), false),
+        (json!({"name": "immutable", "resources": {"template": {"properties": "mutable"}}}), false),
         (json!({"resources": ["set", "mutable"]}), false),
         (json!({"provider_schemas": "immutable"}), false),
         (json!({"name": "acme", "resources": {}}), true),

@@ -104,7 +104,8 @@ fn detect_format(document: &Document) -> Option<RuleFileFormat> {
 }
 
 fn is_pulumi_resource(token: &str, entry: Cursor) -> bool {
-    token.contains(':') || entry.has("properties") || entry.has("inputProperties")
+    let has_properties = |section| entry.get(section).is_some_and(is_section);
+    token.contains(':') || has_properties("properties") || has_properties("inputProperties")
 }
 
 /// Whether a value maps names to objects, or is empty. The user's own rules have keywords there, as in
