@@ -158,6 +158,15 @@ describe("files", () => {
     expect(await page.locator(".empty").count()).toBe(1);
   });
 
+  test("a saved report among several plans gets a message, and the plans open", async () => {
+    const toasts = await recordToasts(page);
+    const report = JSON.stringify(review(alikePlan(0)));
+    await openFiles({ "dev.json": alikePlan(0), "report.json": report, "test.json": alikePlan(0) });
+
+    await expect.poll(toasts).toEqual([expect.stringMatching(/^report\.json is a saved report/)]);
+    await expect.poll(actions).toHaveLength(2);
+  });
+
   test("two plans are named, with the replacement that became a deletion", async () => {
     const change = replaced("store_db.main", "zone", '"a"', '"b"');
     const deletion = { ...change, actions: ["delete"], after: "null", change: {} };

@@ -21,7 +21,7 @@ import {
 import { inputsOfExample, inputsOfSides } from "./pasted-sides.js";
 
 const HTML_REPORT = "This is an HTML page. To read a report from --html, open its file in a browser.";
-const SAVED_REPORT = "is a saved report, which cannot be compared with another file. Open it alone.";
+const SAVED_REPORT = "is a saved report, which cannot be combined with other files. Open it alone.";
 
 /** The owner of the inputs and their history. */
 interface Target {
@@ -132,7 +132,7 @@ export class Opener {
   /** Two related files are before and after. Three or more are the plans of separate stacks. */
   openFiles(files: File[], side?: Side): void {
     const [first, second] = files;
-    if (files.length > 2) this.#openPlan(new StackFiles(files));
+    if (files.length > 2) this.#track(() => this.#openStacks(files));
     else if (first && second) this.#track(() => this.#openPair(oldThenNew(first, second)));
     else if (first) this.open(first, side);
   }
@@ -173,8 +173,16 @@ export class Opener {
     if (!isEmpty(plan)) this.target.onPlanOpened(plan);
   }
 
+  /** As in the CLI, a saved report stays among the files, and counts as an unreadable stack. */
+  async #openStacks(files: File[]): Promise<void> {
+    this.#openPlan(new StackFiles(files));
+
+    const saved = await savedReportAmong(files);
+    if (saved) this.context.announcer.toast(`${saved.name} ${SAVED_REPORT}`);
+  }
+
   async #openPair(files: readonly File[]): Promise<void> {
-    const saved = files[(await Promise.all(files.map(savedReportIn))).findIndex(Boolean)];
+    const saved = await savedReportAmong(files);
     if (saved) return this.context.announcer.toast(`${saved.name} ${SAVED_REPORT}`);
 
     const [old = "", now = ""] = await Promise.all(files.map(editableSource));
@@ -202,4 +210,9 @@ export class Opener {
     this.target.onReplaced(...(chosen === undefined || startsPair ? SIDES : [chosen]));
     if (side === undefined) announcer.announce(`Opened as ${INPUT_NAME[chosen ?? "old"]}`);
   }
+}
+
+async function savedReportAmong(files: readonly File[]): Promise<File | undefined> {
+  const reports = await Promise.all(files.map(savedReportIn));
+  return files.find((_, index) => reports[index] !== undefined);
 }
