@@ -1,7 +1,7 @@
 //! The WebAssembly module of `whyreplace/diff`. It only converts arguments and results.
 //!
-//! It is a crate of its own, because a module inherits the exports of its dependencies, and the large module
-//! depends on the engine too. `runtime` declares this module's global allocator.
+//! A module inherits the exports of its dependencies, so the large module has all of these too. `runtime` declares the
+//! global allocator of both.
 
 #![cfg(target_family = "wasm")]
 
