@@ -2,7 +2,7 @@
 //
 //   --json                the name `shelf`, as the table's `parent`, and the types of both
 //   --diff                the types of both, in the table's URN
-//   the default text      nothing, not even that the table is in a component
+//   the default text      nothing, not even that the table is in a component. Only a terminal gets a tree, which is read as a list.
 //   --json --show-sames   both names
 
 import { hasKnownType, realAddresses, redacted } from "../bridge/source.js";
@@ -12,24 +12,22 @@ import type { Report, Resource } from "../model/report.js";
 import { resourcesOf } from "../model/resources.js";
 import { enclosingTypes, isPulumiResource, isUrn, tableName } from "../text/names.js";
 import { ancestorsIn, listedTypes, type PulumiAncestor } from "./ancestors.js";
+import { isTypePattern, mayBeComponentType } from "./component-types.js";
 import { type GateRequest, reason } from "./obstacles.js";
 import { onlyMatcher, pulumiNameMatcher, type ResourceTest } from "./patterns.js";
 
 const STACK_TYPE = "pulumi:pulumi:Stack";
 
-/** `aws:s3:Bucket`, `aws:*` or `AWS::S3::Bucket`, but not `aws:s3:Bucket::logs` or `aws:s3:Bucket logs`. */
-const TYPE_PATTERN = /^(?:[^:\s]+(?::[^:\s]+){1,2}|\w+(?:::[\w*]+)+)$/;
-
 /** Matches the prefix of a URN, `TYPE::NAME` or `TYPE NAME`, up to the name. */
 const BEFORE_NAME = /^(?:.*::|[^:\s]+:\S+ )/s;
 
-/** Reports a name or a URN that may be that of a component around a resource that `wouldFail`. */
+/** Reports a name, URN or type that may be that of a component around a resource that `wouldFail`. */
 export function unnamedComponent(
   report: Report,
   { only = [], name }: GateRequest,
   wouldFail: ResourceTest,
 ): GateReason[] {
-  const patterns = only.filter((each) => isUrn(each) || !TYPE_PATTERN.test(each));
+  const patterns = only.filter((each) => !isTypePattern(each) || mayBeComponentType(each));
   if (patterns.length === 0) return [];
 
   const resources = resourcesOf(report).filter((each) => isPulumiResource(each) && each.type !== STACK_TYPE);
@@ -65,7 +63,10 @@ function possibleContents(pattern: string, resources: readonly Resource[], repor
 
   return (resource) => {
     const { address } = realAddresses(resource, report);
-    return isUrn(address) ? unnamedAround(resource).some(mayBeMeant) : !namesCloudObject;
+    if (!isUrn(address)) return !namesCloudObject;
+
+    // A URN has the types of all ancestors, so it leaves only their names open.
+    return !isTypePattern(pattern) && unnamedAround(resource).some(mayBeMeant);
   };
 }
 

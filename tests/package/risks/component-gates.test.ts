@@ -33,22 +33,33 @@ test.each([
   ["child", storeUrn("billing"), "002122"],
   ["child", "sessions", "002022"],
   ["child", "topics-*", "002022"],
-  ["child", "shop:index:Store", "111100"],
-  ["child", "shop:index:Shelf", "000000"],
+  ["child", "shop:index:Store", "111122"],
+  ["child", "shop:*", "111122"],
+  ["child", "shop:index:Shelf", "000022"],
+  ["child", "awsx:ec2:Vpc", "000022"],
+  ["child", "kubernetes:helm.sh/v4:Chart", "000022"],
+  ["child", "pulumi-nodejs:dynamic:Resource", "111111"],
   ["child", "aws:*", "000000"],
+  ["child", "aws:rds:Instance", "000000"],
+  ["child", "aws:rds/instance:Instance", "000000"],
+  ["child", "snowflake:index/database:Database", "000000"],
+  ["child", "kubernetes:apps/v1:StatefulSet", "000000"],
+  ["child", "kubernetes:helm.sh/v3:Release", "000000"],
+  ["child", "AWS::RDS::DBInstance", "000000"],
 
   ["grandchild", "orders", "212122"],
   ["grandchild", storeUrn("orders"), "212122"],
   ["grandchild", "orders-shelf", "112122"],
-  ["grandchild", "shop:index:Store", "111100"],
-  ["grandchild", "shop:index:Shelf", "111100"],
+  ["grandchild", "shop:index:Store", "111122"],
+  ["grandchild", "shop:index:Shelf", "111122"],
   ["grandchild", "urn:pulumi:dev::topics::shop:index:Site::www", "000022"],
 
   ["component and child", "orders", "111122"],
+  ["component and child", "shop:index:Store", "111122"],
   ["component and child", "billing", "012122"],
 
   ["outside", "orders", "000022"],
-  ["outside", "shop:index:Store", "000000"],
+  ["outside", "shop:index:Store", "000022"],
 ])("an edit of the %s, with only %s", (edit, pattern, codes) => {
   expect(codesOf(edit, pattern)).toBe(codes);
 });

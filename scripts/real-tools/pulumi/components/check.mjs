@@ -17,7 +17,12 @@ const EDITS = {
   outside: { sessions: "replace" },
 };
 
-const ORDERS = ["orders", "shop:index:Store orders", "urn:pulumi:dev::topics::shop:index:Store::orders"];
+const ORDERS = [
+  "orders",
+  "shop:index:Store",
+  "shop:index:Store orders",
+  "urn:pulumi:dev::topics::shop:index:Store::orders",
+];
 
 /** @param {Harness} harness */
 export async function check(harness) {
