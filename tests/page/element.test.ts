@@ -585,6 +585,24 @@ test.each([
   ),
 );
 
+test("without anchor positioning, the menu of a short preview opens below its button", () =>
+  within({ body: slotted(TOPIC, "readonly") }, async (host) => {
+    const opener = host.element().locator("[data-menu=Export] summary");
+    await opener.click();
+    await host.element().evaluate(({ shadowRoot }) => {
+      for (const sheet of shadowRoot?.adoptedStyleSheets ?? []) {
+        const index = [...sheet.cssRules].findIndex(({ cssText }) => cssText.startsWith("@supports (anchor"));
+        if (index >= 0) sheet.deleteRule(index);
+      }
+    });
+
+    const popup = host.element().locator(".popup");
+    const boxOf = (part: Locator) => part.evaluate((each) => each.getBoundingClientRect().toJSON());
+    const [button, menu] = [await boxOf(opener), await boxOf(popup)];
+    expect(await popup.evaluate((each) => getComputedStyle(each).position)).toBe("absolute");
+    expect([menu.left, menu.top]).toEqual([button.left, expect.closeTo(button.bottom, -1)]);
+  }));
+
 describe("why-replace-no-verdict", () => {
   const script = `window.events = [];
     for (const name of ["verdict", "no-verdict"]) addEventListener("why-replace-" + name, () => events.push(name));`;
