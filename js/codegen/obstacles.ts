@@ -13,7 +13,7 @@ export interface Surroundings {
 }
 
 export const isOrder = isOneOf("set", "keyed");
-export const isIgnore = isOneOf("ignore", "ignore-local");
+const isIgnore = isOneOf("ignore", "ignore-local");
 export const isExtraKeys = isOneOf("allow-extra", "ignore-keys");
 export const isSize = isOneOf("quantity", "byte-size", "size-unit");
 export const isRelation = ({ kind, name }: Term) => kind === "relation" && name !== "null-is-missing";

@@ -73,6 +73,25 @@ describe("a keyed list whose key has no cost", () => {
     },
   );
 
+  test("is not asked about if the npm module ignores it", async () => {
+    const { decide } = await moduleOf(
+      page(side, side, { "*": KEYED }, ignoring("disks")).exported("package"),
+    );
+    expect(decide(side, { disks: [] }).action).toBe("no-op");
+  });
+
+  test("is answered by a forcing cost beside a normalizer that providers lack", async () => {
+    const now = { disks: [...side.disks, { name: "data", kind: "hdd" }] };
+    const { exported } = page(side, now, { "*": { ...KEYED, "disks[*].name": ["url", "immutable"] } });
+    const { decide } = await moduleOf(exported("package"));
+    expect(decide(side, now).action).toBe("replace");
+
+    // A provider throws for the unsupported rule, and the dialog says so.
+    const { text: source, forecast } = exported("typescript");
+    const [answer] = await runTypeScript([{ source, pairs: [{ old: side, now }] }]);
+    expect([answer?.diffs[0]?.isRefused, forecast?.isExistingRefused]).toEqual([true, true]);
+  });
+
   test("does not hold back the rule file", () => {
     expect(JSON.parse(page(side, side, { "*": KEYED }).exported("rules").text)).toEqual({ "*": KEYED });
   });
@@ -212,7 +231,7 @@ describe("with seeded answers and options", () => {
     };
     const pageWith = (own: object) => page(old, now, { [type || "*"]: own }, choices);
 
-    const { openLists = [] } = pageWith(answers).exported("package");
+    const { openLists = [] } = pageWith(answers).exported("typescript");
     const keys = [...openLists.values()].flat();
     const costs = keys.map((key) => [key, ["mutable", "immutable"][random(2)]]);
     return { old, now, choices, ...pageWith({ ...answers, ...Object.fromEntries(costs) }) };

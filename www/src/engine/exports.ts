@@ -7,6 +7,7 @@ import { keyedElementsOf } from "#package/codegen/elements.js";
 import { forecastOf } from "#package/codegen/forecast.js";
 import { materialOf } from "#package/codegen/material.js";
 import { packageExport, untriedSource } from "#package/codegen/package/export.js";
+import { withIgnored } from "#package/codegen/package/ignored.js";
 import { planFor } from "#package/codegen/plan.js";
 import { PYTHON } from "#package/codegen/python.js";
 import { TYPESCRIPT } from "#package/codegen/typescript.js";
@@ -67,10 +68,13 @@ export function exportOf(
 
 const languageOf = (kind: ExportKind) => (kind === "python" ? PYTHON : TYPESCRIPT);
 
-/** The lists about which a provider's code would ask. In the npm module, provider facts are ordinary rules. */
+/** The lists about which the code would ask. In the npm module, provider facts and ignored paths are ordinary rules. */
 function openListsOf(report: Report, kind: ExportKind, rules: string): Map<string, string[]> {
   const material = materialOf(rules, isPlan(report) ? undefined : report);
-  if (kind === "package") material.rules = material.rules.map((rule) => ({ ...rule, isFallback: false }));
+  if (kind === "package") {
+    const applying = withIgnored(material.rules, material.ignoreChanges);
+    material.rules = applying.map((rule) => ({ ...rule, isFallback: false }));
+  }
   return keyedElementsOf(planFor(languageOf(kind), material).root).unstated;
 }
 
