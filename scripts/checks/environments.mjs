@@ -8,6 +8,7 @@ import { dirname, join } from "node:path";
 import { chromium } from "playwright-core";
 import { buildPackage, packPackage } from "../build/build.mjs";
 import { npm, runAsScript } from "../process.mjs";
+import { sample } from "../real-tools/pulumi/samples.mjs";
 import { browserPath } from "../serve/browser.mjs";
 import { serve } from "../serve/serve.mjs";
 import { INSTALLATION_ROUTES } from "./installation.mjs";
@@ -313,7 +314,7 @@ export const Element = () => <why-replace old='{"a": "1"}' new='{"a": 1}' />;\n`
     install: ["vitepress@latest"],
     files: {
       "index.md": `<script setup>\nimport "whyreplace/element";\n</script>\n\n<why-replace old='{"a": "1"}' new='{"a": 1}'></why-replace>\n`,
-      ".vitepress/config.mjs": `export default { vue: { template: { compilerOptions: { isCustomElement: (tag) => tag === "why-replace" } } } };\n`,
+      ".vitepress/config.mjs": sample("docs/element-reference.md", "isCustomElement"),
     },
     run: async (folder) => {
       tool(folder, "vitepress", "build");
