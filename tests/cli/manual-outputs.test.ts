@@ -1,19 +1,22 @@
 // Follows each page of the manual as a reader does, with the packed package, and checks the outputs that it shows.
 // `npm run update` rewrites those of commands and programs in place.
 
-import { spawnSync } from "node:child_process";
-import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { partsOf } from "../../scripts/build/documentation.mjs";
 import { sample } from "../../scripts/real-tools/pulumi/samples.mjs";
-import { packed } from "../support/packed.js";
-
-const root = join(import.meta.dirname, "..", "..");
-const read = (file: string) => readFileSync(join(root, file), "utf8");
-
-/** "Save this as `NAME`:" and the file's block. */
-const SAVED_FILE = /\bas\s`([\w.-]+)`:\n\n```\w+\n([\s\S]*?)^```$/gm;
+import {
+  blocksIn,
+  outputOf,
+  PAGES,
+  printedBy,
+  projectFor,
+  read,
+  root,
+  run,
+  SAVED_FILE,
+} from "../support/manual.js";
 
 /** A `console` block: commands after `$`, each with its output. */
 const SESSION = /^(`{3,})console\n([\s\S]*?)^\1$/gm;
@@ -22,38 +25,7 @@ const SESSION = /^(`{3,})console\n([\s\S]*?)^\1$/gm;
 const PROGRAM = /^(```js\n((?:(?!```).*\n)*)```\n\nIt prints:\n\n```text\n)[\s\S]*?^```$/gm;
 
 /** A playground, and the sentence of its report that the text quotes. */
-const PLAYGROUND = /^```jsonc\n((?:(?!```).*\n)*)```\n(?:\nThe report says "(.+?)")?/gm;
-
-/** Keeps the manual's approvals from expiring. */
-const FIXED_CLOCK = `import { mock } from "node:test";
-mock.timers.enable({ apis: ["Date"], now: Date.UTC(2027, 0, 1) });`;
-
-const SHELL_COMMANDS = `node() { "$NODE" "$@"; }
-whyreplace() { node --import ./clock.mjs node_modules/whyreplace/dist/package/cli.js "$@"; }`;
-
-/** A project with the package, the examples and the files that the page says to save. */
-function projectFor(page: string): string {
-  const { folder } = packed();
-  cpSync(join(folder, "node_modules", "whyreplace", "examples"), join(folder, "examples"), {
-    recursive: true,
-  });
-  writeFileSync(join(folder, "clock.mjs"), FIXED_CLOCK);
-  for (const [, name = "", text = ""] of page.matchAll(SAVED_FILE)) writeFileSync(join(folder, name), text);
-  return folder;
-}
-
-/** Returns the exit code, and both streams as a terminal shows them. */
-function run(command: string, cwd: string) {
-  const script = `exec 2>&1\n${SHELL_COMMANDS}\n${command}`;
-  const env = { NO_COLOR: "1", NODE: process.execPath };
-  return spawnSync("/bin/sh", ["-c", script], { cwd, env, encoding: "utf8" });
-}
-
-function outputOf(command: string, project: string): string {
-  const { status, stdout } = run(command, project);
-  expect(status, stdout).toBe(0);
-  return stdout;
-}
+const PLAYGROUND = /^```jsonc\n((?:(?!```).*\n)*)```\n\nThe report says "(.+?)"/gm;
 
 /** A command may fail only if the page shows its exit code. */
 function replayed(session: string, project: string): string {
@@ -66,16 +38,6 @@ function replayed(session: string, project: string): string {
   });
   return transcripts.join("");
 }
-
-function printedBy(code: string, project: string): string {
-  writeFileSync(join(project, "program.mjs"), code);
-  return outputOf("node program.mjs", project).trimEnd();
-}
-
-const PAGES = readdirSync(join(root, "docs"))
-  .filter((name) => name.endsWith(".md"))
-  .map((name) => `docs/${name}`)
-  .concat("README.md");
 
 test.each(PAGES.filter((file) => /^(?:\$ |It prints:)/m.test(read(file))))(
   "%s shows the actual output",
@@ -91,18 +53,18 @@ test.each(PAGES.filter((file) => /^(?:\$ |It prints:)/m.test(read(file))))(
   },
 );
 
-test.each(["docs/index.md", "docs/element.md", "docs/renames.md"])(
-  "%s quotes the report of its playground",
-  (file) => {
-    const [[, content, quoted = "no quote"] = []] = read(file).matchAll(PLAYGROUND);
-    const parts = partsOf({ info: "jsonc", content }) ?? {};
-    const project = projectFor("");
-    for (const [name, text] of Object.entries(parts)) writeFileSync(join(project, name), String(text));
-
-    const command = "plan" in parts ? "whyreplace plan" : "whyreplace old new --rules rules";
-    expect(outputOf(command, project)).toContain(quoted);
-  },
+const PLAYGROUNDS = PAGES.flatMap((file) =>
+  [...read(file).matchAll(PLAYGROUND)].map(([, content, quoted]) => ({ file, content, quoted })),
 );
+
+test.each(PLAYGROUNDS)("$file quotes the report of its playground", ({ content, quoted }) => {
+  const parts = partsOf({ info: "jsonc", content }) ?? {};
+  const project = projectFor("");
+  for (const [name, text] of Object.entries(parts)) writeFileSync(join(project, name), String(text));
+
+  const command = "plan" in parts ? "whyreplace plan" : "whyreplace old new --rules rules";
+  expect(outputOf(command, project)).toContain(quoted);
+});
 
 test("the report in the README is an excerpt of the actual output", () => {
   const [, excerpt = "no excerpt"] =
@@ -114,4 +76,53 @@ test("the element's reference prints a precomputed report", () => {
   const slot = printedBy(sample("docs/element-reference.md", 'slot="precomputed"'), projectFor(""));
   const [, json = ""] = /^<script .+?>(.+)<\/script>$/.exec(slot) ?? [];
   expect(JSON.parse(json).verdict).toMatchObject({ action: "replace", replaces: ["replicas"] });
+});
+
+/** For each guide, a text from each example that another test runs. manual-recipes.test.ts accounts for `sh` and `yaml`. */
+const RUN_ELSEWHERE: Record<string, string[]> = {
+  "docs/index.md": [],
+  "docs/old-and-new.md": [],
+  "docs/javascript.md": [],
+  "docs/pipeline.md": [],
+  "docs/plans.md": [
+    "<why-replace", // browser-example.test.ts
+    "LocalWorkspace", // manual-samples.test.ts
+  ],
+  "docs/providers.md": [
+    // provider-manual.test.ts
+    '"partitions": 3',
+    '"partitions": "3"',
+    "export const provider",
+    "class TopicProvider",
+    // These need Pulumi's SDK, so only `npm run check -- pulumi` runs them.
+    "class Topic extends",
+    "class Topic(",
+  ],
+  "docs/element.md": [
+    // browser-example.test.ts
+    "<!doctype html>",
+    "rules-applied",
+    "addEventListener",
+    "--accent",
+    "```jsonc", // element-markdown.test.ts
+  ],
+};
+
+/** Returns the examples of a page that no test in this file runs. A saved file counts if a command or program names it. */
+function examplesLeftIn(page: string): string[] {
+  const code = blocksIn(page, "console", "js").join("");
+  const rest = page
+    .replace(SAVED_FILE, (saved, name) => (code.includes(name) ? "" : saved))
+    .replace(SESSION, "")
+    .replace(PROGRAM, "")
+    .replace(PLAYGROUND, "");
+  const recipes = blocksIn(rest, "sh", "yaml");
+  return blocksIn(rest).filter((block) => !recipes.includes(block));
+}
+
+test.each(Object.entries(RUN_ELSEWHERE))("%s has no example that nothing runs", (file, texts) => {
+  const left = examplesLeftIn(read(file));
+  const accounted = texts.map((text) => left.findIndex((block) => block.includes(text)));
+
+  expect(left.filter((_, index) => !accounted.includes(index))).toEqual([]);
 });

@@ -22,16 +22,14 @@ function snippetIn(file: string): string {
   return sample?.content ?? expect.fail(`${file} has no snippet`);
 }
 
-test("the README's snippet shows its verdict", { tags: "journey" }, async () => {
+test("the snippet of the README and the guide shows its verdict", { tags: "journey" }, async () => {
+  expect(snippetIn("docs/element.md")).toBe(snippetIn("README.md"));
+
   const host = await hosts.show({ body: markdown.render(snippetIn("README.md")) });
   await host.title().waitFor();
 
   expect(await actionsIn(host.element())).toEqual(["replace", "no-op"]);
   expect(await host.page.locator("why-replace > pre").isVisible()).toBe(false);
-});
-
-test("the guide has the same snippet", () => {
-  expect(snippetIn("docs/element.md")).toBe(snippetIn("README.md"));
 });
 
 test("element.js imports no computed URL, of which a host's bundler would warn", () => {
