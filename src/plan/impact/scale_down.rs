@@ -47,7 +47,12 @@ pub fn scale_down_stake(
 
 /// The same for a `StatefulSet` inside `kubernetes_manifest`.
 pub fn manifest_scale_down_stake(settings: &ResourceSettings) -> Option<Stake> {
-    if !MANIFEST_ROOTS.into_iter().any(|root| is_scaled_down_in(root, settings)) {
+    // A sensitive manifest may hold any policy. If `object` is shown, that alone decides.
+    let shows_kind =
+        |root: &&str| settings.planned(&format!("{root}.kind")).iter().any(|kind| kind.visible().is_some());
+    let is_any_shown = MANIFEST_ROOTS.iter().any(shows_kind);
+    let mut roots = MANIFEST_ROOTS.into_iter().filter(|root| !is_any_shown || shows_kind(root));
+    if !roots.any(|root| is_scaled_down_in(root, settings)) {
         return None;
     }
     lost_claims(&ResourceType::of_api_object("kubernetes:apps:StatefulSet"))

@@ -57,6 +57,15 @@ test("a sensitive manifest counts as the worst case", () => {
   expect(resultOf(planned(managed({ replicas: 3 }), managed({ replicas: 1 }), marks))).toBe("failed");
 });
 
+test.each([
+  [5, "passed"],
+  [1, "failed"],
+])("beside a sensitive manifest, the object decides: from 3 to %i replicas", (replicas, result) => {
+  const marks = { before_sensitive: '{"manifest": true}', after_sensitive: '{"manifest": true}' };
+  const both = (spec: object) => ({ ...managed(spec), object: statefulSet(spec) });
+  expect(resultOf(planned(both({ replicas: 3 }), both({ replicas }), marks))).toBe(result);
+});
+
 test("plan text that shows the policy need not show the kind", () => {
   const text = `Terraform will perform the following actions:
 
