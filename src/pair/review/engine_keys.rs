@@ -1,6 +1,5 @@
 //! Ignores Pulumi's own keys, such as `__provider`, as a provider that calls `diff` does.
 
-use super::ReviewedPair;
 use crate::resource::{Documents, ResourceDecision, ReviewedResource};
 use crate::schema::Verdict;
 use json_diff::json::Document;
@@ -25,23 +24,17 @@ pub fn ignore_engine_keys(rules: Rc<Rules>, documents: &Documents, remote: Optio
     Rc::new(Rc::unwrap_or_clone(rules).before(added))
 }
 
-impl ReviewedPair {
-    /// The verdict with `rules_applied`, if that option would ignore a key that the outcome compares.
-    pub fn verdict_without_engine_keys(&self) -> Option<Verdict> {
-        if self.provider_answers.has_response() {
-            return None;
-        }
-
-        let ReviewedResource { documents, three_way, .. } = &*self.resource;
-        let ResourceDecision { sites, options, plan_metadata, .. } = &**self.resource.decision();
-        let remote = three_way.as_ref().map(|each| &each.remote);
-        let in_force = sites.differences.rules();
-        let ignoring = ignore_engine_keys(Rc::clone(in_force), documents, remote.map(Rc::as_ref));
-        if Rc::ptr_eq(&ignoring, in_force) {
-            return None;
-        }
-
-        let decision = ResourceDecision::new(documents, ignoring, options.clone(), Rc::clone(plan_metadata));
-        Some(decision.verdict_against(documents, remote))
+/// Decides again with those rules. `None` if they would add nothing.
+pub fn decide_without_engine_keys(resource: &ReviewedResource) -> Option<Verdict> {
+    let ReviewedResource { documents, three_way, .. } = resource;
+    let ResourceDecision { sites, options, plan_metadata, .. } = &**resource.decision();
+    let remote = three_way.as_ref().map(|each| &each.remote);
+    let in_force = sites.differences.rules();
+    let ignoring = ignore_engine_keys(Rc::clone(in_force), documents, remote.map(Rc::as_ref));
+    if Rc::ptr_eq(&ignoring, in_force) {
+        return None;
     }
+
+    let decision = ResourceDecision::new(documents, ignoring, options.clone(), Rc::clone(plan_metadata));
+    Some(decision.verdict_against(documents, remote))
 }
