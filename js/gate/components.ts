@@ -11,8 +11,8 @@ import type { GateReason } from "../model/gate.js";
 import type { Report, Resource } from "../model/report.js";
 import { resourcesOf } from "../model/resources.js";
 import { enclosingTypes, isPulumiResource, isUrn, tableName } from "../text/names.js";
+import { isTypePattern, mayBeComponentType } from "../tools/pulumi-components.js";
 import { ancestorsIn, listedTypes, type PulumiAncestor } from "./ancestors.js";
-import { isTypePattern, mayBeComponentType } from "./component-types.js";
 import { type GateRequest, reason } from "./obstacles.js";
 import { onlyMatcher, pulumiNameMatcher, type ResourceTest } from "./patterns.js";
 
