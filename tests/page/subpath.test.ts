@@ -46,7 +46,7 @@ test("the manual searches, and runs its examples", async () => {
 test("the quick start opens the inspector", async () => {
   const { page } = await site.tab();
   await page.goto(`${base}docs/`);
-  await page.getByRole("link", { name: "the whyreplace page" }).click();
+  await page.getByRole("link", { name: "whyreplace's web page" }).click();
   await page.locator("#old-field").waitFor();
   expect(page.url()).toBe(`${base}index.html`);
 });
