@@ -41,12 +41,12 @@ export async function countedPackage(): Promise<CountedPackage> {
   const counted = new WebAssembly.Module(reporting(readFileSync(join(installed, "whyreplace.wasm"))));
   const session = new Session();
   session.connect();
-  // Coverage omits a function whose calls were all inlined, and that depends on when the compiler's thread finishes.
-  setFlagsFromString("--no-maglev-inlining --no-turbo-inlining");
+  // Coverage can omit a function once V8 has optimized it, and that depends on when the compiler's thread finishes.
+  setFlagsFromString("--no-maglev --no-turbofan");
   // Both would slow down the worker's later test files.
   afterAll(() => {
     session.disconnect();
-    setFlagsFromString("--maglev-inlining --turbo-inlining");
+    setFlagsFromString("--maglev --turbofan");
   });
   await session.post("Profiler.enable");
   await session.post("Profiler.startPreciseCoverage", { callCount: true, detailed: true });
