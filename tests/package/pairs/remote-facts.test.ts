@@ -1,4 +1,4 @@
-// What a service adds to its responses, or drops from them, is no change beside a remote state.
+// With a remote state, an empty value that the service adds or omits is not drift.
 
 import { describe, expect, test } from "vitest";
 import { compare } from "whyreplace";
