@@ -24,7 +24,7 @@ pub fn ignore_engine_keys(rules: Rc<Rules>, documents: &Documents, remote: Optio
     Rc::new(Rc::unwrap_or_clone(rules).before(added))
 }
 
-/// Decides again with those rules. `None` if they would add nothing.
+/// Decides again, ignoring the keys that Pulumi adds. `None` if no side has such a key, or if rules name them all.
 pub fn decide_without_engine_keys(resource: &ReviewedResource) -> Option<Verdict> {
     let ReviewedResource { documents, three_way, .. } = resource;
     let ResourceDecision { sites, options, plan_metadata, .. } = &**resource.decision();

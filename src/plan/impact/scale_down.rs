@@ -47,7 +47,7 @@ pub fn scale_down_stake(
 
 /// The same for a `StatefulSet` inside `kubernetes_manifest`.
 pub fn manifest_scale_down_stake(settings: &ResourceSettings) -> Option<Stake> {
-    // A sensitive manifest may hold any policy. If `object` is shown, that alone decides.
+    // A sensitive root may hold any policy. If only one root shows its kind, check only that one.
     let shows_kind =
         |root: &&str| settings.planned(&format!("{root}.kind")).iter().any(|kind| kind.visible().is_some());
     let is_any_shown = MANIFEST_ROOTS.iter().any(shows_kind);
